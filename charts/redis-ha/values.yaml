@@ -128,7 +128,7 @@ redis:
 
     # What Redis deletes when maxmemory is reached, for example allkeys-lru for
     # a cache. noeviction refuses writes instead.
-    maxmemory-policy: volatile-lru
+    # maxmemory-policy: volatile-lru
 
     # When Redis saves an RDB dump: seconds and number of changes, such as "900
     # 1". A list gives several rules. '""' turns saving off.
@@ -724,8 +724,9 @@ haproxy:
   # each CPU of the node.
   maxThreads: 4
 
-  # Most connections of one HAProxy pod. null: HAProxy reserves memory for as
-  # many connections as the node allows, which can be too much.
+  # Most connections of one HAProxy pod. Raise its memory limit with this
+  # number. null: HAProxy reserves memory for as many connections as the node
+  # allows, which can be too much.
   # maxconn: 4096
 
   # Restarts HAProxy when it no longer answers. Only the times can be changed,

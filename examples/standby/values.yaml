@@ -4,35 +4,15 @@ standby:
   enabled: true
   # The load balancer of the source's HAProxy.
   host: cache.east.example.com
-  tls: true
   # Raise this number to make this side take over. To switch back, raise it in source.yaml, but never on both sides at once.
   takeOver: 0
 
 # Both sides need the same password for Redis.
-auth: true
-existingSecret: redis-password
+passwordSecret: redis-password
 authKey: password
 
-redis:
-  port: 0
-  tlsPort: 6379
-  tlsReplication: true
-  authClients: "no"
-
-sentinel:
-  port: 0
-  tlsPort: 26379
-  tlsReplication: true
-  authClients: "no"
-  auth: true
-  existingSecret: sentinel-password
-
-# The CA in this Secret must also have signed the certificate of the other side's HAProxy.
-tls:
-  secretName: redis-tls
-  certFile: tls.crt
-  keyFile: tls.key
-  caCertFile: ca.crt
+# The CA in this Secret must also have signed the certificate of the other side.
+tls: {enabled: true, secretName: redis-tls}
 
 haproxy:
   # The other side connects here. Add your cloud's annotation for an internal load balancer.
@@ -40,9 +20,3 @@ haproxy:
     type: LoadBalancer
     # The addresses from which the other cluster connects.
     loadBalancerSourceRanges: [10.1.0.0/16]
-  tls:
-    enabled: true
-    # A Secret with one PEM file: certificate first, private key after it.
-    secretName: redis-front-tls
-    keyName: front.pem
-    certMountPath: /etc/haproxy-certs/

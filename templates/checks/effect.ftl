@@ -29,6 +29,11 @@
       "Add enabled: true to it, or remove it."/>
 </#if>
 <@overridden "redisPassword", "existingSecret", on(values.auth) && on(values.existingSecret)/>
+<#list ["redis", "sentinel"] as server>
+  <#if on(values.tls.enabled) && !c.written(server + ".tlsPort") && on(values[server].port) && number(values[server].port) == number(values[server].tlsPort)>
+    <@c.error "same-port", server + ".port", "keeps the port without TLS that tls.enabled needs for TLS", "Remove " + server + ".port from your values."/>
+  </#if>
+</#list>
 <#if c.changed("passwordSecret") && on(values.auth) && !on(values.existingSecret)>
   <@c.error "no-effect", "passwordSecret", "has no effect, because existingSecret is written and empty", "Remove existingSecret."/>
 </#if>

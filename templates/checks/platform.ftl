@@ -106,3 +106,12 @@
         "Set auth to true and name the Secret in existingSecret, or keep the Service inside the cluster."/>
   </#if>
 </#if>
+
+<#-- rclone takes about 70 MiB before it has copied anything. -->
+<#assign memory = (thousandths(text(values.redis.containerMemory)) / 1000)?long>
+<#list {"backup.resources": on(values.backup.enabled), "init.resources": on(values.restore.s3.source) || on(values.restore.ssh.source)} as key, copies>
+  <#if copies && memory gt 0 && memory lt 100000000 && !c.written(key)>
+    <@c.warning "copy-memory", "redis.containerMemory", "is also the memory limit of the container that copies a dump, which needs more",
+        "Write at least 128Mi, or set " + key + ".limits.memory to that."/>
+  </#if>
+</#list>

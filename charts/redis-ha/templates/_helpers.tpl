@@ -14,7 +14,7 @@
     {{- include "redis-ha-1.10.0.installed.noLendingProxy" . }}
     {{- include "redis-ha-1.10.0.passwords" . }}
     {{- include "redis-ha-1.10.0.derive.logins" . }}
-    {{- include "redis-ha-1.10.0.check" (list . "release" "rules") }}
+    {{- include "redis-ha-1.10.0.check" (list . "release" "halves" "rules") }}
     {{- include "redis-ha-1.10.0.conflicts" . }}
     {{- include "redis-ha-1.10.0.files" . }}
     {{- if .Release.IsUpgrade }}

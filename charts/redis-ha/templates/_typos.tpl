@@ -35,6 +35,7 @@
   {{- $isObject := and (not .path) $given.apiVersion $given.kind }}
   {{- $vital := dict "typos" .top.typos "path" (regexReplaceAll `.*]\.` $path "") "value" .value }}
   {{- $isVital := and (include "redis-ha-1.10.0.values.vital" $vital) (include "redis-ha-1.10.0.values.asks" $vital) }}
+  {{- $isVital = or $isVital (hasPrefix "networkPolicy.clients[" $path) }}
   {{- if and (kindIs "map" .value) (or (eq $path "redis-ha") (and $isObject (has .name (list "spec" "data")))) }}
     {{- ", and Helm does not look for values below it. Put them at the top level of a file." }}
   {{- else if $isForeign }}

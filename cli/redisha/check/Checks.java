@@ -18,6 +18,7 @@ import redisha.model.Target;
 import redisha.render.Templates;
 import redisha.values.Key;
 import redisha.values.MergedValues;
+import redisha.values.ShortKey;
 import redisha.values.ValuesSchema;
 import redisha.yaml.JsonReader;
 import redisha.yaml.Placeholder;
@@ -168,7 +169,7 @@ public final class Checks {
     private Position where(String path) {
         String[] parts = path.split("(?<!\\\\)\\[|(?<=\\d)]\\.?");
         if (parts.length == 1 || !parts[1].matches("\\d+")) {
-            return values.where(path);
+            return ShortKey.origin(values.where(path), values);
         }
         Tree item = values.items(parts[0]).get(Integer.parseInt(parts[1]));
         return parts.length > 2 && item instanceof Tree.Mapping map

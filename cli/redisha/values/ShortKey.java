@@ -46,6 +46,11 @@ public record ShortKey(String path, Tree.Mapping values) {
         return where.source().startsWith(Position.FOLLOWS_FROM);
     }
 
+    /** For the place of a value that a short key has set, the place of that key. Any other place stays. */
+    public static Position origin(Position where, MergedValues values) {
+        return hasSet(where) ? values.where(where.source().substring(Position.FOLLOWS_FROM.length())) : where;
+    }
+
     /** What it gives the key at a path, in words; empty if it leaves that key alone. */
     Optional<String> describe(String other) {
         Tree tree = values;

@@ -69,6 +69,20 @@
     "isOn" (not (empty (and .Values.auth .Values.existingSecret)))
     "input" .input
     "Values" .Values) }}
+{{- range $server := list "redis" "sentinel" }}
+  {{- if and
+      $.Values.tls.enabled
+      (not (has (printf "%v.tlsPort" $server) $.input.written))
+      (index $.Values $server).port
+      (eq ((index $.Values $server).port | toString | atoi) ((index $.Values $server).tlsPort | toString | atoi)) }}
+    {{- include "redis-ha-1.10.0.checks-lib.error" (dict
+        "id" "same-port"
+        "key" (printf "%v.port" $server)
+        "problem" "keeps the port without TLS that tls.enabled needs for TLS"
+        "fix" (printf "Remove %v.port from your values." $server)
+        "at" "") }}
+  {{- end }}
+{{- end }}
 {{- if and (has "passwordSecret" .input.changed) .Values.auth (not .Values.existingSecret) }}
   {{- include "redis-ha-1.10.0.checks-lib.error" (dict
       "id" "no-effect"

@@ -49,6 +49,10 @@
   {{- if or .Values.restore.s3.source .Values.restore.ssh.source .Values.restore.redis.source }}
     {{- include "redis-ha-1.10.0.checks-restore" . }}
   {{- end }}
+{{- else if eq .checkStage "halves" }}
+  {{- if .input.written }}
+    {{- include "redis-ha-1.10.0.checks-halves" . }}
+  {{- end }}
 {{- else if eq .checkStage "rules" }}
   {{- include "redis-ha-1.10.0.checks-rules" . }}
   {{- include "redis-ha-1.10.0.checks-kubernetes" . }}

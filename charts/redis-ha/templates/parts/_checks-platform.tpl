@@ -3,7 +3,8 @@
 
 {{- define "redis-ha-1.10.0.checks-platform" }}
 {{ if .Values.redis.maxmemoryPercent }}
-  {{- if or
+  {{- if and (not .derived.redis.hasCustomConfig) (not (has "redis.maxmemoryPercent" .input.written)) }}
+  {{- else if or
       .derived.redis.hasCustomConfig
       (gt (include "redis-ha-1.10.0.redisBytes" (list ((.Values.redis.config).maxmemory | default 0) | join "") | atoi) 0) }}
     {{- include "redis-ha-1.10.0.checks-lib.warning" (dict
@@ -178,6 +179,19 @@
         "key" (printf "haproxy.service.%v" (ternary "type" "externalIPs" $byType))
         "problem" "makes Redis reachable from outside the cluster, and it asks for neither a password nor a client certificate"
         "fix" "Set auth to true and name the Secret in existingSecret, or keep the Service inside the cluster."
+        "at" "") }}
+  {{- end }}
+{{- end }}
+{{ $memory := div (include "redis-ha-1.10.0.thousandths" (.Values.redis.containerMemory | default "" | default "") | atoi) 1000 }}
+{{- range $key, $copies := dict
+    "backup.resources" (not (empty .Values.backup.enabled))
+    "init.resources" (not (empty (or .Values.restore.s3.source .Values.restore.ssh.source))) }}
+  {{- if and $copies (gt $memory 0) (lt $memory 100000000) (not (has $key $.input.written)) }}
+    {{- include "redis-ha-1.10.0.checks-lib.warning" (dict
+        "id" "copy-memory"
+        "key" "redis.containerMemory"
+        "problem" "is also the memory limit of the container that copies a dump, which needs more"
+        "fix" (printf "Write at least 128Mi, or set %v.limits.memory to that." $key)
         "at" "") }}
   {{- end }}
 {{- end }}

@@ -324,7 +324,7 @@ function makes_way(member,    each, untried) {
 
 
 function stands_back(member,    each, counts_as_marked) {
-    counts_as_marked = is_marked(member) && all_rank_marks()
+    counts_as_marked = is_marked(member) && all_have_rules(RULES_WITH_MARKS)
     if (!counts_as_marked) return 0
     for (each in known) if (!is_marked(each) && can_lead(each) && can_continue(each)) return 1
     return 0
@@ -344,8 +344,8 @@ function has_earlier_guard(    member) {
 }
 
 
-function all_rank_marks(    member) {
-    for (member in known) if (of(member, "copy") != "" && of(member, "rules") + 0 < RULES_WITH_MARKS) return 0
+function all_have_rules(version,    member) {
+    for (member in known) if (of(member, "copy") != "" && of(member, "rules") + 0 < version) return 0
     return 1
 }
 

@@ -25,7 +25,9 @@ BEGIN {
 
     BLOCKED = "1000"
 
+
     RULES_WITH_MARKS = 3
+    RULES = 4
 
     UNREACHABLE = "silent|refusing"
     ABSENT = "silent|standby"
@@ -33,7 +35,7 @@ BEGIN {
     SECOND_SOURCE = "writable|blocked"
     RECORD = "side term used ordered given touched planned ticket lifts source stream reached wrote synced blocks covers yields upto unique"
     NOTE = "rules holds other better heard since forwards copy behind goal asked tries retry keeps orders told diverged waits calm"
-    note["rules"] = RULES_WITH_MARKS
+    note["rules"] = RULES
 }
 
 $1 == "own" { read_fields($0, own); me = own["member"]; now = own["now"] + 0 }
@@ -227,7 +229,6 @@ function stay_source(    is_asked, has_majority) {
     if (is_blocked(me)) return "serve"
     if (may_source_rest()) note["calm"] = "yes"
     if (!is_master(me)) return "serve"
-    if (is_deserted()) return "hang-up"
     if (other["side"] != "standby") return "serve"
 
 
@@ -249,13 +250,6 @@ function may_source_rest(    is_standby_well) {
 
 
 function refuses_writes() { return is_master(me) && of(me, "good") != "" && of(me, "needs") - of(me, "good") > 0 }
-
-
-
-function is_deserted(    is_alone) {
-    is_alone = count_with("state", "replica") == 0 && !most_have("vote", "yes")
-    return refuses_writes() && is_alone && of(me, "standbys") + 0 > 0
-}
 
 
 function record_yield() {
@@ -340,12 +334,14 @@ function beside_writer(    is_successor, is_clone, may_block, stays_unaware) {
 
 
 
-function join_successor(successor,    has_other_data, was_forced, has_more, has_new_stream, can_join) {
+function join_successor(successor,    has_other_data, was_forced, has_rejected_writes, has_more, has_new_stream, can_join) {
     update_position()
     has_other_data = before["other"] ~ OTHER_KEYS && record["source"] != of(successor, "source")
     if (!has_other_data && must_look_again(successor)) return "await"
     was_forced = of(successor, "covers") == ""
-    has_more = has_other_data || (was_forced && may_be_further(me, successor) && !continues_own_copy(successor))
+
+    has_rejected_writes = index(of(successor, "history"), ".doubt-") && has_copy(me) && own["diverged"] != "yes"
+    has_more = has_other_data || has_rejected_writes || (was_forced && may_be_further(me, successor) && !continues_own_copy(successor))
     has_new_stream = is_master(successor) && of(me, "replid") == of(successor, "replid")
     can_join = runs(me) && (has_new_stream || !has_more)
 

@@ -21,7 +21,7 @@ watch_other_side() {
             shown=$(source_fields)
             wake_guard
         fi
-        case $SIDE_ACTION in call) tell_other_side lives ;; wake) tell_other_side look ;; hang-up) hang_up ;; esac
+        case $SIDE_ACTION in call) tell_other_side lives ;; wake) tell_other_side look ;; esac
         if notes other=writable && ! { [ "$SIDE_ACTION" = block ] && block_again; }; then raise_alert TWOSOURCES; fi
         if notes calm=yes; then pause=$CALM_REST; else pause=$SHORT_REST; fi
         if [ "$(own_fact state)" = master ]; then calls=/data/conf/side-caller; else calls=; fi
@@ -42,13 +42,6 @@ block_again() {
         echo "$OTHER_HOST took writes beside this release, and refuses them from now on"
         disconnect_clients other_side
     fi
-}
-
-
-hang_up() {
-    if is_undisputed; then return 0; fi
-    echo "The standby is disconnected, since this master takes no writes and no majority names it"
-    redis_at localhost client kill type replica >/dev/null
 }
 
 

@@ -28,7 +28,7 @@ standby_step() {
     act_on_sides || nap 1
     withdraw_claim
     if [ -e /data/conf/side-news ]; then rm -f /data/conf/side-news; fi
-    case $SIDE_ACTION in serve | block | call | wake | hang-up) return 1 ;; esac
+    case $SIDE_ACTION in serve | block | call | wake) return 1 ;; esac
 }
 
 
@@ -46,7 +46,7 @@ hear_other_side() {
 
 act_on_sides() {
     case $SIDE_ACTION in
-        serve | block | call | wake | hang-up | begin) store_side ;;
+        serve | block | call | wake | begin) store_side ;;
         look) await_other_side ;;
         gather) gather ;;
         yield*) give_way_to "${SIDE_ACTION#* }" ;;

@@ -78,7 +78,7 @@ name_successor() {
 
 become_master() {
     local history followers forwarding
-    history=$(decide branch "offer member=$ADDRESS rank=0:0:0 keys=yes")
+    history=$(decide branch "offer member=$ADDRESS rank=0:0:0 keys=yes diverged=$(field diverged "$NOTE")")
     followers=$(echo "$SIDES" | pick member redis side=standby link=up "follows=$ADDRESS:$REPLICATION_PORT")
     forwarding=$(echo "$SIDES" | pick member redis side=standby forwards=yes)
     # shellcheck disable=SC2086

@@ -20,7 +20,7 @@ is_overdue() {
 nap() {
     watch_jobs
     expect_round "${1%.*}"
-    sleep "$1" 9>&-
+    sleep "$1" 9>&- || true
 }
 
 

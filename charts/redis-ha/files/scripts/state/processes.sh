@@ -10,15 +10,19 @@ JOBS=
 choose_folder() {
     local link="$PROCESSES"
     if [ -d "$link" ]; then PROCESSES=$(readlink "$link") && return; fi
-    PROCESSES=$(mktemp -d /dev/shm/redisha.XXXXXX 2>/dev/null || mktemp -d "$link.XXXXXX")
+    if ! { PROCESSES=$(mktemp -d /dev/shm/redisha.XXXXXX) && echo >"$PROCESSES/trial"; } 2>/dev/null; then
+        PROCESSES=$(mktemp -d "$link.XXXXXX")
+    fi
     rm -f "$link"
     ln -s "$PROCESSES" "$link" || true
 }
 
 
 note_process() {
-    echo $! >"$PROCESSES/$1.pid" || true
-} 2>/dev/null
+    if ! { echo $! >"$PROCESSES/$1.pid"; } 2>/dev/null; then
+        echo "The guard cannot note its process '$1' in $PROCESSES, so it may react late. Make room there." >&2
+    fi
+}
 
 
 forget_process() {
