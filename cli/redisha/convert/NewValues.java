@@ -61,24 +61,29 @@ final class NewValues {
         return origins.get(key);
     }
 
-    /** Leaves out the values that a finding is about; false when there are none, or when they are essential. */
+    /**
+     * Leaves out the values that a finding is about, unless they are essential or the finding is only a note.
+     *
+     * @return whether any was left out
+     */
     boolean leaveOut(Finding finding) {
         String subject = finding.subject().replaceFirst("\\[.*", "");
-        boolean essential = ESSENTIAL.matcher(subject).matches();
+        boolean stays = finding.severity() == Severity.INFO
+                || ESSENTIAL.matcher(subject).matches();
         List<String> keys = changed().keySet().stream()
                 .filter(key -> Setting.isWithin(key, subject))
                 .toList();
         for (String key : keys) {
-            if (!essential) {
+            if (!stays) {
                 values.remove(key);
-                remarks.add(origin(key), "Left out: " + finding.subjectAndProblem() + ".");
+                remarks.add(origin(key), "Left out: " + finding.textWithoutPlace());
             } else if (finding.severity() == Severity.ERROR) {
                 remarks.refuse(origin(key), "becomes " + finding.subjectAndProblem(), finding.hint());
             } else {
                 remarks.add(origin(key), finding.textWithoutPlace());
             }
         }
-        return !essential && !keys.isEmpty();
+        return !stays && !keys.isEmpty();
     }
 
     /** What must be written, in the order of the schema. */

@@ -119,7 +119,7 @@
 - {from: 'master: {podAntiAffinityPreset: soft}', to: {hardAntiAffinity: false, haproxy.hardAntiAffinity: false}}
 - from: 'master: {podAnnotations: {reloader.stakater.com/auto: "true", team: shop}}'
   to: {redis.podAnnotations: {team: shop}}
-  says: restarts the pods
+  says: Let Reloader watch only your own
 - from: '{master: {count: 1}, metrics: {enabled: true, extraArgs: {redis.password: hunter2, check-keys: jobs}}}'
   to: {exporter.extraArgs: {check-keys: jobs}}
   says: redisha gives the exporter
@@ -143,6 +143,10 @@
   to: {additionalAffinities.nodeAffinity: *nodes, haproxy: {nodeSelector: {pool: edge}}}
 - {from: 'master: {nodeAffinityPreset: {type: hard, key: pool}}', chart: bitnami, to: {}, says: haproxy.additionalAffinities}
 - {from: 'master: {schedulerName: own}', chart: bitnami, to: {schedulerName: own}, says: default scheduler}
+- from: '{nodeSelector: {pool: a}, tolerations: [{key: a, operator: Exists}], haproxy: {tolerations: [{key: b, operator: Exists}]}}'
+  chart: valkey
+  to: {haproxy.tolerations: [{key: b, operator: Exists}]}
+  says: repeat nodeSelector in haproxy.nodeSelector
 
 # Keys that redisha has in another form
 - {from: 'sysctl: {enabled: true, command: [sh]}', chart: bitnami, to: {sysctlImage: null}, says: sysctlImage}
