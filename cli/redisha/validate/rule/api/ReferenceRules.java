@@ -217,9 +217,9 @@ public final class ReferenceRules {
         /** Among more names nearly every one is similar to another. */
         private static final int MOST_OBJECTS = 100;
 
-        private final Input input;
         private final Map<ObjectName, Set<String>> namespacesThatAsk = new HashMap<>();
         private final List<Manifest> few;
+        private final List<Manifest> notAskedFor;
 
         private record ObjectName(String kind, String name) {
             static ObjectName of(Reference reference) {
@@ -232,7 +232,6 @@ public final class ReferenceRules {
         }
 
         SimilarObject(Input input) {
-            this.input = input;
             for (Workload workload : input.workloads()) {
                 references(workload).forEach(reference -> namespacesThatAsk
                         .computeIfAbsent(ObjectName.of(reference), key -> new HashSet<>())
@@ -240,13 +239,14 @@ public final class ReferenceRules {
             }
             List<Manifest> all = objects(input).limit(MOST_OBJECTS + 1L).toList();
             this.few = all.size() > MOST_OBJECTS ? List.of() : all;
+            this.notAskedFor =
+                    objects(input).filter(object -> !isAskedFor(object)).toList();
         }
 
         /** What to write instead of the name of a missing object: a sentence, empty when the cluster may have the object. */
         Optional<String> hint(Reference missing, Workload workload) {
-            return elsewhere(missing)
-                    .or(() -> near(missing, workload, objects(input).filter(object -> !isAskedFor(object)))
-                            .or(() -> near(missing, workload, few.stream().filter(isOneLetterOff(missing, workload)))));
+            return elsewhere(missing).or(() -> near(missing, workload, notAskedFor.stream())
+                    .or(() -> near(missing, workload, few.stream().filter(isOneLetterOff(missing, workload)))));
         }
 
         private boolean isAskedFor(Manifest object) {

@@ -2,9 +2,11 @@ package redisha.validate.rule.ha;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import redisha.finding.Position;
@@ -22,6 +24,9 @@ record ConfigText(String key, Field field, TextKind kind) {
             "(?m)^[ \\t]*sentinel[ \\t]+(monitor|down-after-milliseconds|failover-timeout|parallel-syncs)[ \\t]");
     private static final Pattern PROXY_SECTION =
             Pattern.compile("(?m)^[ \\t]*(frontend|backend|listen)[ \\t]+\\S+[ \\t]*$");
+
+    /** All releases of one chart have the same programs in awk and Lua, which are searched once. */
+    private static final Map<String, TextKind> BY_LINES = Collections.synchronizedMap(new WeakHashMap<>());
 
     /** What a file is for. */
     enum TextKind {
@@ -79,14 +84,23 @@ record ConfigText(String key, Field field, TextKind kind) {
         if (key.endsWith(".sh") || text.startsWith("#!")) {
             return TextKind.SCRIPT;
         }
-        if (key.endsWith("sentinel.conf")
-                || text.contains("sentinel") && SENTINEL_LINE.matcher(text).find()) {
-            return TextKind.SENTINEL_CONF;
+        TextKind kind = key.endsWith("sentinel.conf")
+                ? TextKind.SENTINEL_CONF
+                : BY_LINES.computeIfAbsent(text, ConfigText::byLines);
+        if (kind != TextKind.OTHER) {
+            return kind;
         }
-        if (key.endsWith(".cfg") || PROXY_SECTION.matcher(text).find()) {
+        if (key.endsWith(".cfg")) {
             return TextKind.HAPROXY_CFG;
         }
         return key.endsWith(".conf") ? TextKind.REDIS_CONF : TextKind.OTHER;
+    }
+
+    private static TextKind byLines(String text) {
+        if (text.contains("sentinel") && SENTINEL_LINE.matcher(text).find()) {
+            return TextKind.SENTINEL_CONF;
+        }
+        return PROXY_SECTION.matcher(text).find() ? TextKind.HAPROXY_CFG : TextKind.OTHER;
     }
 
     String text() {

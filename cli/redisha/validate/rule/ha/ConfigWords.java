@@ -3,7 +3,7 @@ package redisha.validate.rule.ha;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Splits lines of haproxy.cfg into words. */
+/** Splits lines of haproxy.cfg into words. Equal words are kept once, since an input may have thousands of such files. */
 final class ConfigWords {
 
     /** As haproxy.cfg is read: {@code \r}, {@code \n} and an escaped blank stand for characters, {@code #} ends the line. */
@@ -21,7 +21,7 @@ final class ConfigWords {
                 begun = true;
             } else if (quote == 0 && blank) {
                 if (begun) {
-                    words.add(word.toString());
+                    words.add(word.toString().intern());
                 }
                 word.setLength(0);
                 begun = false;
@@ -38,7 +38,7 @@ final class ConfigWords {
             }
         }
         if (begun) {
-            words.add(word.toString());
+            words.add(word.toString().intern());
         }
         return words;
     }

@@ -28,8 +28,12 @@ record HaproxyConfig(Field field, List<HaproxySection> sections) {
         }
 
         boolean startsWith(String... start) {
-            return words.size() >= start.length
-                    && words.subList(0, start.length).equals(List.of(start));
+            for (int index = 0; index < start.length; index++) {
+                if (index == words.size() || !words.get(index).equals(start[index])) {
+                    return false;
+                }
+            }
+            return true;
         }
     }
 
@@ -66,9 +70,11 @@ record HaproxyConfig(Field field, List<HaproxySection> sections) {
 
     /** HAProxy replaces {@code "${NAME[*]}"} with the words of that variable. */
     private static List<String> expanded(List<String> words, Map<String, List<String>> variables) {
-        return words.stream()
-                .flatMap(word -> variables.getOrDefault(word, List.of(word)).stream())
-                .toList();
+        List<String> expanded = new ArrayList<>();
+        for (String word : words) {
+            expanded.addAll(variables.getOrDefault(word, List.of(word)));
+        }
+        return List.copyOf(expanded);
     }
 
     Stream<HaproxySection> ofKind(String kind) {

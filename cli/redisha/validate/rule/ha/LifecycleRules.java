@@ -180,9 +180,9 @@ final class LifecycleRules {
     /** A trap may leave the work to a job, and only wait for that. */
     private static List<ScriptPart> withAwaitedJobs(List<ScriptPart> called, List<Script> files) {
         Stream<ScriptPart> jobs = files.stream()
-                .filter(script -> script.text().contains("=$!"))
-                .flatMap(script -> JOB.matcher(script.text()).results())
-                .filter(job -> called.stream().anyMatch(part -> part.text().contains("wait \"$" + job.group(2) + '"')))
+                .filter(script -> script.uses("=$!"))
+                .flatMap(script -> script.matches(JOB).stream())
+                .filter(job -> called.stream().anyMatch(part -> part.uses("wait \"$" + job.group(2) + '"')))
                 .flatMap(job -> ScriptPart.calledBy(job.group(1), files).stream());
         return Stream.concat(called.stream(), jobs).toList();
     }
@@ -304,7 +304,7 @@ final class LifecycleRules {
             return Optional.empty();
         }
         return ScriptPart.calledBy(command, server.scripts()).stream()
-                .filter(part -> part.text().contains("timeout"))
+                .filter(part -> part.uses("timeout"))
                 .flatMap(part -> part.find(TIMEOUT).stream())
                 .findFirst();
     }

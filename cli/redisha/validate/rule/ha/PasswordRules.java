@@ -3,7 +3,6 @@ package redisha.validate.rule.ha;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -83,8 +82,8 @@ final class PasswordRules {
                 // and for the gate of a release without a password.
                 .filter(script ->
                         !script.uses("_ACCESS_WRITTEN") && !script.name().matches("(backup|gate)\\.sh"))
-                .anyMatch(
-                        script -> script.uses(directive) && script.find(writes).isPresent());
+                .anyMatch(script ->
+                        script.uses(directive) && writes.matcher(script.text()).find());
     }
 
     private static void literalPassword(Input input, Findings findings) {
@@ -134,18 +133,9 @@ final class PasswordRules {
 
     /** @param used the variables that become a password, whatever their names */
     private static void checkScript(Script script, Set<String> used, Findings findings) {
-        String text = script.text();
-        for (MatchResult value : script.matches("=", ASSIGNED)) {
-            int start = value.start();
-            while (start > 0 && Character.isJavaIdentifierPart(text.charAt(start - 1))) {
-                start--;
-            }
-            String name = text.substring(start, value.start());
-            boolean secret = used.contains(name)
-                    || name.endsWith("_PASS")
-                    || NAMED_PASSWORD.matcher(name).matches();
-            if (secret && isPassword(value.group().replaceAll("^=[\"']?|[\"']$", ""))) {
-                findings.add(script.placeOf(start), "a script sets " + name + " to a password in plain text");
+        for (Assignment set : script.shell().answer(Assignment.class, Assignment::ofPossiblePasswords)) {
+            if (set.isNamedAsPassword || used.contains(set.name)) {
+                findings.add(script.placeOf(set.start), "a script sets " + set.name + " to a password in plain text");
             }
         }
         script.matches("redis-cli", CLI_OPTION).stream()
@@ -154,6 +144,28 @@ final class PasswordRules {
                         && isPassword(option.group(1)))
                 .forEach(option ->
                         findings.add(script.placeOf(option.start()), "redis-cli gets a password in plain text"));
+    }
+
+    /** A variable that gets a fixed text. */
+    private record Assignment(String name, int start, boolean isNamedAsPassword) {
+        static List<Assignment> ofPossiblePasswords(ShellText shell) {
+            return shell.matches("=", ASSIGNED).stream()
+                    .filter(value -> isPassword(value.group().replaceAll("^=[\"']?|[\"']$", "")))
+                    .map(value -> before(value.start(), shell.text()))
+                    .toList();
+        }
+
+        private static Assignment before(int equalsSign, String text) {
+            int start = equalsSign;
+            while (start > 0 && Character.isJavaIdentifierPart(text.charAt(start - 1))) {
+                start--;
+            }
+            String name = text.substring(start, equalsSign);
+            return new Assignment(
+                    name,
+                    start,
+                    name.endsWith("_PASS") || NAMED_PASSWORD.matcher(name).matches());
+        }
     }
 
     private static void passwordNotExpanded(Release release, Findings findings) {

@@ -45,6 +45,8 @@ final class RedisConfRules {
 
     private static final Pattern LOOPBACK = Pattern.compile("-?(127\\.[0-9.]+|::1|localhost)");
 
+    private static final Pattern LOW_PRIORITY = Pattern.compile("-priority (?![1-9])");
+
     private static final Pattern NEVER_MASTER = Pattern.compile("NEVER_MASTER=\"([ \\d]*)\"");
 
     private static final Pattern FILE = Pattern.compile(".*(redis|valkey|sentinel|master|replica).*\\.conf");
@@ -290,10 +292,9 @@ final class RedisConfRules {
         List<Script> scripts =
                 Stream.concat(redis.starting(), redis.scripts().all().stream()).toList();
         ShellFlow flow = new ShellFlow(scripts);
-        Pattern name = Pattern.compile("-priority (?![1-9])");
         List<Boolean> always = scripts.stream()
-                .flatMap(script ->
-                        script.matches("-priority", name).stream().map(match -> flow.alwaysRuns(script, match.start())))
+                .flatMap(script -> script.matches("-priority", LOW_PRIORITY).stream()
+                        .map(match -> flow.alwaysRuns(script, match.start())))
                 .toList();
         return !always.isEmpty() && !always.contains(true);
     }
@@ -348,6 +349,7 @@ final class RedisConfRules {
     private static void sentinelCommandDisabled(Server redis, Release release, Findings findings) {
         // A rename-command of Redis does not touch the users of Sentinel.
         boolean changesPasswords = redis.scripts().all().stream()
+                        .filter(script -> script.uses("acl setuser"))
                         .flatMap(script -> script.text().lines())
                         .anyMatch(line -> line.contains("acl setuser") && !line.contains("sentinel_at "))
                 && !redis.conf().text("requirepass").isEmpty();

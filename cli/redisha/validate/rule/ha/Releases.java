@@ -46,6 +46,7 @@ final class Releases {
     private final Map<Workload, Release> byMember = new IdentityHashMap<>();
     private final List<Release> releases = new ArrayList<>();
     private final List<HaproxyPods> haproxies = new ArrayList<>();
+    private final Map<Release, List<HaproxyPods>> proxies = new IdentityHashMap<>();
 
     private Releases(Input input) {
         input.manifests().ofKind("ConfigMap").forEach(map -> add(configMaps, map.name(), map));
@@ -63,8 +64,10 @@ final class Releases {
             }
         });
         List<Server> servers = new ArrayList<>();
+        Map<Workload, List<ConfigText>> texts = new IdentityHashMap<>();
         for (Workload workload : input.workloads()) {
-            List<Server> own = Server.of(workload, texts(workload), services(workload), budgets(workload));
+            texts.put(workload, texts(workload));
+            List<Server> own = Server.of(workload, texts.get(workload), services(workload), budgets(workload));
             for (Server server : own) {
                 services(workload).forEach(service -> add(byService, service.name(), server));
                 configMapNames(workload).forEach(name -> add(byConfigMap, name, server));
@@ -87,8 +90,9 @@ final class Releases {
             }
         }
         for (Workload workload : input.workloads()) {
-            HaproxyPods.of(workload, texts(workload), this).ifPresent(haproxies::add);
+            HaproxyPods.of(workload, texts.get(workload), this).ifPresent(haproxies::add);
         }
+        haproxies.forEach(proxy -> proxy.release().ifPresent(release -> add(proxies, release, proxy)));
     }
 
     private void join(List<Server> servers) {
@@ -223,9 +227,7 @@ final class Releases {
 
     /** The proxies that lead to a release. */
     List<HaproxyPods> proxiesOf(Release release) {
-        return haproxies.stream()
-                .filter(proxy -> proxy.release().filter(each -> each == release).isPresent())
-                .toList();
+        return proxies.getOrDefault(release, List.of());
     }
 
     List<Manifest> services(Workload workload) {

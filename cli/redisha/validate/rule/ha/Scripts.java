@@ -2,11 +2,13 @@ package redisha.validate.rule.ha;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -17,13 +19,8 @@ import redisha.manifest.Field;
 import redisha.redis.RedisWords;
 import redisha.validate.rule.ha.Directives.Directive;
 
-/**
- * The shell scripts that a pod can read from its ConfigMaps.
- *
- * @param named the scripts that each of them names; found when they are asked for
- * @param variables the environment variables of the pod that have a plain value
- */
-record Scripts(List<Script> all, Map<Script, List<Script>> named, Map<String, String> variables) {
+/** The shell scripts that a pod can read from its ConfigMaps. Safe for several threads. */
+final class Scripts {
     /** A here-document: where it goes to, and its text. */
     private static final Pattern DOCUMENT =
             Pattern.compile("<<-?[ \\t]*(['\"]?)([\\w.]+)\\1([^\\n]*)\\n(?s:(.*?))\\n[ \\t]*\\2[ \\t]*(?=\\n|$)");
@@ -52,12 +49,28 @@ record Scripts(List<Script> all, Map<Script, List<Script>> named, Map<String, St
     private static final Pattern SLEEP = Pattern.compile("sleep (\\d{1,6})\\b(?!\\.)");
     private static final Pattern LOOP = Pattern.compile("\\b(while|until|for)\\b");
 
-    static Scripts of(List<ConfigText> texts, List<Container> containers) {
-        List<ConfigText> scripts = ConfigText.ofKind(ConfigText.TextKind.SCRIPT, texts);
-        Map<String, String> variables = new HashMap<>();
+    private final List<Script> all;
+    private final List<String> names;
+
+    /** The environment variables of the pod that have a plain value. */
+    private final Map<String, String> variables = new HashMap<>();
+
+    private final Map<String, Optional<Setting>> settings = new ConcurrentHashMap<>();
+
+    private Scripts(List<Script> all, List<Container> containers) {
+        this.all = all;
+        this.names = all.stream().map(Script::name).toList();
         containers.forEach(container -> variables(container)
                 .forEach((name, value) -> value.text().ifPresent(text -> variables.putIfAbsent(name, text))));
-        return new Scripts(scripts.stream().map(Script::of).toList(), new IdentityHashMap<>(), variables);
+    }
+
+    static Scripts of(List<ConfigText> texts, List<Container> containers) {
+        List<ConfigText> scripts = ConfigText.ofKind(ConfigText.TextKind.SCRIPT, texts);
+        return new Scripts(scripts.stream().map(Script::of).toList(), containers);
+    }
+
+    List<Script> all() {
+        return all;
     }
 
     private static Map<String, Field> variables(Container container) {
@@ -73,25 +86,16 @@ record Scripts(List<Script> all, Map<Script, List<Script>> named, Map<String, St
     List<Script> run(List<Field> command) {
         List<Script> run = new ArrayList<>();
         command.stream().filter(word -> word.text().isPresent()).forEach(word -> run.add(Script.of(word)));
-        List<Script> left = new ArrayList<>(all);
+        Set<String> seen = new HashSet<>();
         for (int index = 0; index < run.size(); index++) {
-            for (Script script : namedBy(run.get(index))) {
+            for (int named : run.get(index).indexesOfNamed(names)) {
                 // A name that two ConfigMaps hold is one script.
-                if (left.removeIf(other -> other.name().equals(script.name()))) {
-                    run.add(script);
+                if (seen.add(names.get(named))) {
+                    run.add(all.get(named));
                 }
             }
         }
         return run;
-    }
-
-    /** The scripts whose names a script holds; many rules follow the same scripts, which are long. */
-    private List<Script> namedBy(Script caller) {
-        return caller.isCommand() ? search(caller) : named.computeIfAbsent(caller, this::search);
-    }
-
-    private List<Script> search(Script caller) {
-        return all.stream().filter(script -> caller.names(script.name())).toList();
     }
 
     /**
@@ -120,20 +124,14 @@ record Scripts(List<Script> all, Map<Script, List<Script>> named, Map<String, St
                     addLines(script, document.start(4), document.group(4), any -> true, written);
                 }
             }
-            Stream.of("echo ", "printf ")
-                    .flatMap(begin -> script.matches(begin, PRINT).stream())
-                    .forEach(print -> {
-                        int group = print.group(1) != null ? 1 : print.group(2) != null ? 2 : 3;
-                        boolean kept = print.group(4).contains(">");
-                        boolean watches = print.group(4).contains("sentinel")
-                                || print.group(group).contains("sentinel monitor");
-                        Predicate<String> forServer = line -> line.startsWith("sentinel ")
-                                ? sentinel
-                                : kept && (watches == sentinel || sentinel && !both);
-                        // Most of what is printed is no configuration, and following the calls of a function is slow.
-                        Predicate<String> wanted = line -> forServer.test(line) && flow.mayRun(script, print.start());
-                        addLines(script, print.start(group), print.group(group), wanted, written);
-                    });
+            for (Print print : script.shell().answer(Print.class, Print::ofSettings)) {
+                Predicate<String> forServer = line -> line.startsWith("sentinel ")
+                        ? sentinel
+                        : print.isKept && (print.watches == sentinel || sentinel && !both);
+                // Following the calls of a function is slow.
+                Predicate<String> wanted = line -> forServer.test(line) && flow.mayRun(script, print.command);
+                addLines(script, print.start, print.text, wanted, written);
+            }
         }
         for (Script script : starting) {
             if (script.startsServer(STARTS_SERVER)) {
@@ -143,6 +141,33 @@ record Scripts(List<Script> all, Map<Script, List<Script>> named, Map<String, St
             }
         }
         return written;
+    }
+
+    /**
+     * What a script prints.
+     *
+     * @param command the offset of {@code echo} or {@code printf}
+     * @param start the offset of the text
+     * @param isKept whether it goes to a file
+     * @param watches whether it is for Sentinel
+     */
+    private record Print(int command, int start, String text, boolean isKept, boolean watches) {
+        /** Most of what is printed is no configuration. */
+        static List<Print> ofSettings(ShellText shell) {
+            return Stream.of("echo ", "printf ")
+                    .flatMap(begin -> shell.matches(begin, PRINT).stream())
+                    .map(Print::of)
+                    .filter(print -> print.isKept || print.text.contains("sentinel "))
+                    .toList();
+        }
+
+        private static Print of(MatchResult print) {
+            int group = print.group(1) != null ? 1 : print.group(2) != null ? 2 : 3;
+            String text = print.group(group);
+            boolean watches = print.group(4).contains("sentinel") || text.contains("sentinel monitor");
+            return new Print(
+                    print.start(), print.start(group), text, print.group(4).contains(">"), watches);
+        }
     }
 
     private void addLines(Script script, int start, String text, Predicate<String> wanted, List<Directive> written) {
@@ -214,8 +239,12 @@ record Scripts(List<Script> all, Map<Script, List<Script>> named, Map<String, St
 
     /** The first plain text that some script gives a variable. */
     Optional<Setting> setting(String variable) {
+        return settings.computeIfAbsent(variable, name -> firstSetting(name + "="));
+    }
+
+    private Optional<Setting> firstSetting(String begin) {
         for (Script script : all) {
-            for (MatchResult set : script.matches(variable + "=", ASSIGNMENT)) {
+            for (MatchResult set : script.matches(begin, ASSIGNMENT)) {
                 if (set.start() == 0 || Character.isWhitespace(script.text().charAt(set.start() - 1))) {
                     return Optional.of(new Setting(
                             script.placeOf(set.start()), set.group(1) == null ? set.group(2) : set.group(1)));
@@ -232,8 +261,8 @@ record Scripts(List<Script> all, Map<Script, List<Script>> named, Map<String, St
     long seconds(List<Script> hook) {
         long seconds = 0;
         for (Script script : hook) {
-            Matcher loop = LOOP.matcher(script.text());
-            int end = loop.find() ? loop.start() : script.text().length();
+            List<MatchResult> loops = script.matches(LOOP);
+            int end = loops.isEmpty() ? script.text().length() : loops.get(0).start();
             long slept = script.matches("sleep ", SLEEP).stream()
                     .filter(sleep -> sleep.start() < end)
                     .mapToLong(sleep -> Long.parseLong(sleep.group(1)))

@@ -268,11 +268,13 @@ record Server(
         if (!words.isEmpty() && words.get(0).startsWith("/") && words.get(0).endsWith(".conf")) {
             return Optional.of(words.get(0));
         }
-        return Stream.concat(Stream.of(String.join(" ", words)), run().stream().map(Script::text))
-                .map(FILE::matcher)
-                .filter(Matcher::find)
-                .map(file -> file.group(1))
-                .findFirst();
+        return FILE.matcher(String.join(" ", words))
+                .results()
+                .findFirst()
+                .or(() -> run().stream()
+                        .flatMap(script -> script.matches(FILE).stream())
+                        .findFirst())
+                .map(file -> file.group(1));
     }
 
     /** The mount that holds a file or folder of the container. */

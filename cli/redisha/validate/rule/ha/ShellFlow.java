@@ -3,7 +3,6 @@ package redisha.validate.rule.ha;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,11 +19,7 @@ final class ShellFlow {
             "(?:\\|\\||(?:]|\\b(?:test|grep) .*)\\h*&&)(?:\\s*\\{(?:\\$\\{\\w+}|[^}])*+|[\\s\\\\]*.*)\\z");
 
     private final List<Script> scripts;
-    private final Map<Script, List<Definition>> functions = new IdentityHashMap<>();
     private final Map<String, Boolean> called = new HashMap<>();
-    private final Map<String, List<Call>> callers = new HashMap<>();
-
-    private record Call(Script script, int offset) {}
 
     /** A function, from the start of its first line to its closing bracket. */
     private record Definition(String name, int start, int end) {}
@@ -58,19 +53,18 @@ final class ShellFlow {
             return true;
         }
         String name = function.get().name;
-        return seen.add(name)
-                && callers.computeIfAbsent(name, this::callsOf).stream()
-                        .anyMatch(call -> runs(call.script, call.offset, always, seen));
-    }
-
-    private List<Call> callsOf(String name) {
-        List<Call> found = new ArrayList<>();
-        for (Script script : scripts) {
-            for (int offset : calls(script.words(), name)) {
-                found.add(new Call(script, offset));
+        if (!seen.add(name)) {
+            return false;
+        }
+        Object question = Map.entry(ShellFlow.class, name);
+        for (Script caller : scripts) {
+            for (int call : caller.shell().answer(question, shell -> calls(shell.words(), name))) {
+                if (runs(caller, call, always, seen)) {
+                    return true;
+                }
             }
         }
-        return found;
+        return false;
     }
 
     private static boolean isConditional(String before, boolean inFunction) {
@@ -98,12 +92,12 @@ final class ShellFlow {
     }
 
     private Optional<Definition> around(Script script, int offset) {
-        return functions.computeIfAbsent(script, ShellFlow::definitions).stream()
+        return script.shell().answer(Definition.class, ShellFlow::definitions).stream()
                 .filter(function -> function.start <= offset && offset < function.end)
                 .reduce((outer, inner) -> inner);
     }
 
-    private static List<Definition> definitions(Script script) {
+    private static List<Definition> definitions(ShellText script) {
         List<Definition> definitions = new ArrayList<>();
         Matcher head = HEAD.matcher(script.text());
         while (head.find()) {
