@@ -11,6 +11,7 @@ import redisha.finding.Finding;
 import redisha.finding.Position;
 import redisha.finding.Shown;
 import redisha.finding.UserError;
+import redisha.yaml.RepeatedData;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlDocument;
 
@@ -33,36 +34,71 @@ public final class ManifestReader {
     private static final Pattern HELM_ACTION = Pattern.compile(
             "\\{\\{[^}\\n]*?(\\.(Values|Release|Chart|Capabilities)\\b|\\b(include|template) \")[^}\\n]*}}");
 
+    /** With fewer bytes, a second thread costs more time than it saves. */
+    private static final int PARALLEL_FROM = 1 << 20;
+
     private final String source;
+    private final RepeatedData repeated;
     private final List<Manifest> manifests = new ArrayList<>();
     private final List<Finding> findings = new ArrayList<>();
     private boolean hasKustomization;
 
-    private ManifestReader(String source) {
+    private ManifestReader(String source, RepeatedData repeated) {
         this.source = source;
+        this.repeated = repeated;
     }
+
+    /**
+     * A file as it was parsed, for the readers of objects and of other documents alike.
+     *
+     * @param documents those that can be read
+     * @param isBroken whether others cannot
+     */
+    public record Parsed(LoadedManifests content, List<Tree> documents, boolean isBroken) {}
+
+    /** The trees of a document, or why it has none. */
+    private record Document(List<Tree> trees, List<Finding> faults) {}
 
     /** The objects of one file; a document that cannot be read becomes a finding, and the rest is still read. */
     public static LoadedManifests read(String source, byte[] text) {
-        ManifestReader reader = new ManifestReader(source);
-        try {
-            YamlDocument.split(source, text).forEach(reader::read);
-        } catch (UserError noText) {
-            reader.findings.addAll(noText.asFindings(UNREADABLE, source));
-        }
-        return new LoadedManifests(reader.manifests, reader.findings, reader.hasKustomization);
+        return parse(source, text, new RepeatedData()).content();
     }
 
-    private void read(YamlDocument document) {
-        List<Tree> trees;
+    /** @param repeated the same for all files that are read together */
+    public static Parsed parse(String source, byte[] text, RepeatedData repeated) {
+        ManifestReader reader = new ManifestReader(source, repeated);
+        List<Document> documents = reader.documents(text);
+        documents.forEach(reader::add);
+        return new Parsed(
+                new LoadedManifests(reader.manifests, reader.findings, reader.hasKustomization),
+                documents.stream().flatMap(document -> document.trees.stream()).toList(),
+                documents.stream().anyMatch(document -> !document.faults.isEmpty()));
+    }
+
+    private List<Document> documents(byte[] text) {
         try {
-            trees = document.read();
-        } catch (UserError fault) {
-            helmTemplate(document)
-                    .ifPresentOrElse(findings::add, () -> findings.addAll(fault.asFindings(UNREADABLE, source)));
-            return;
+            List<YamlDocument> all = YamlDocument.split(source, text);
+            return (text.length < PARALLEL_FROM ? all.stream() : all.parallelStream())
+                    .map(this::read)
+                    .toList();
+        } catch (UserError noText) {
+            return List.of(new Document(List.of(), noText.asFindings(UNREADABLE, source)));
         }
-        for (Tree tree : trees) {
+    }
+
+    private Document read(YamlDocument document) {
+        try {
+            return new Document(repeated.read(document), List.of());
+        } catch (UserError fault) {
+            return new Document(
+                    List.of(),
+                    helmTemplate(document).map(List::of).orElseGet(() -> fault.asFindings(UNREADABLE, source)));
+        }
+    }
+
+    private void add(Document document) {
+        findings.addAll(document.faults);
+        for (Tree tree : document.trees) {
             if (!isNull(tree)) {
                 add(tree, "document");
             }

@@ -1,6 +1,5 @@
 package redisha.yaml;
 
-import java.util.function.Supplier;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.reader.StreamReader;
@@ -38,17 +37,35 @@ final class LenientScanner implements Scanner {
 
     @Override
     public boolean checkToken(Token.ID choice) {
-        return pastTabs(() -> scanner.checkToken(choice));
+        while (true) {
+            try {
+                return scanner.checkToken(choice);
+            } catch (ScannerException e) {
+                skipTabs(e);
+            }
+        }
     }
 
     @Override
     public boolean checkToken(Token.ID... choices) {
-        return pastTabs(() -> scanner.checkToken(choices));
+        while (true) {
+            try {
+                return scanner.checkToken(choices);
+            } catch (ScannerException e) {
+                skipTabs(e);
+            }
+        }
     }
 
     @Override
     public Token peekToken() {
-        return pastTabs(scanner::peekToken);
+        while (true) {
+            try {
+                return scanner.peekToken();
+            } catch (ScannerException e) {
+                skipTabs(e);
+            }
+        }
     }
 
     @Override
@@ -67,21 +84,16 @@ final class LenientScanner implements Scanner {
         scanner.resetDocumentIndex();
     }
 
-    private <T> T pastTabs(Supplier<T> question) {
-        while (true) {
-            try {
-                return question.get();
-            } catch (ScannerException e) {
-                int spaces = 0;
-                while (reader.peek(spaces) == ' ' || reader.peek(spaces) == '\t') {
-                    spaces++;
-                }
-                if (spaces == 0 || !"while scanning for the next token".equals(e.getContext()) || indents(spaces)) {
-                    throw e;
-                }
-                reader.forward(spaces);
-            }
+    /** Throws the error again unless a tab that go-yaml accepts has caused it. */
+    private void skipTabs(ScannerException error) {
+        int spaces = 0;
+        while (reader.peek(spaces) == ' ' || reader.peek(spaces) == '\t') {
+            spaces++;
         }
+        if (spaces == 0 || !"while scanning for the next token".equals(error.getContext()) || indents(spaces)) {
+            throw error;
+        }
+        reader.forward(spaces);
     }
 
     /** Whether the tab that stopped the scanner indents something. A space stops it only behind a tab in brackets. */

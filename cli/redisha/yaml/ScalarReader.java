@@ -49,7 +49,8 @@ final class ScalarReader {
     }
 
     Tree.Scalar read(ScalarEvent event, Position where) {
-        String text = event.getValue();
+        // Manifests repeat their keys, and releases of one chart their long scripts. Equal texts are kept once.
+        String text = event.getValue().intern();
         String tag = event.getTag();
         if (tag == null) {
             Object value = event.isPlain() ? finite(value(text), text, where) : text;

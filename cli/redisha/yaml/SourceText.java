@@ -18,6 +18,9 @@ final class SourceText {
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
+    /** What Java reads in the place of bytes that are no character. */
+    private static final char REPLACEMENT = '\uFFFD';
+
     private final String source;
     private final int linesBefore;
     private final String text;
@@ -32,8 +35,7 @@ final class SourceText {
             throw tooLarge(source);
         }
         // Each of the files that cat joined may start with a byte order mark.
-        this.text = text.replaceFirst("^" + BYTE_ORDER_MARK, "").replace("\n" + BYTE_ORDER_MARK, "\n");
-        refuseUnprintable();
+        this.text = text.substring(text.startsWith(BYTE_ORDER_MARK) ? 1 : 0).replace("\n" + BYTE_ORDER_MARK, "\n");
         this.reader = new StreamReader(this.text);
     }
 
@@ -43,6 +45,10 @@ final class SourceText {
             throw tooLarge(source);
         }
         Charset charset = charset(bytes);
+        String lenient = new String(bytes, charset);
+        if (lenient.indexOf(REPLACEMENT) < 0) {
+            return lenient;
+        }
         ByteBuffer in = ByteBuffer.wrap(bytes);
         CharBuffer out = CharBuffer.allocate(bytes.length + 1);
         boolean malformed = charset.newDecoder()
@@ -115,7 +121,8 @@ final class SourceText {
                 Position.of(source), "larger than " + LIMIT / 1024 / 1024 + " MiB", "Split it into smaller files.");
     }
 
-    private void refuseUnprintable() {
+    /** SnakeYAML fails at such a character too, but does not say in which line it is. */
+    void refuseUnprintable() {
         for (int at = 0; at < text.length(); at++) {
             int c = text.codePointAt(at);
             if (!StreamReader.isPrintable(c)) {

@@ -1,7 +1,6 @@
 package redisha.yaml;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -98,7 +97,7 @@ public sealed interface Tree {
      */
     record Mapping(Map<String, Entry> entries, Position where) implements Tree {
         public Mapping {
-            entries = Collections.unmodifiableMap(new LinkedHashMap<>(entries));
+            entries = Entries.copyOf(entries);
         }
 
         public static Mapping empty(Position where) {

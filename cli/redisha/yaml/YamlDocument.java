@@ -1,5 +1,6 @@
 package redisha.yaml;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,11 +15,16 @@ import redisha.finding.UserError;
 public final class YamlDocument {
     private final String source;
     private final byte[] utf8;
+    private final int from;
+    private final int to;
     private final int linesBefore;
 
-    private YamlDocument(String source, byte[] utf8, int linesBefore) {
+    /** @param utf8 the whole file, of which this document is a range */
+    private YamlDocument(String source, byte[] utf8, int from, int to, int linesBefore) {
         this.source = source;
         this.utf8 = utf8;
+        this.from = from;
+        this.to = to;
         this.linesBefore = linesBefore;
     }
 
@@ -36,19 +42,16 @@ public final class YamlDocument {
         int line = 0;
         boolean begun = false;
         for (int at = 0; at < utf8.length; line++) {
-            if (begun && isMarker(utf8, at)) {
-                documents.add(new YamlDocument(source, Arrays.copyOfRange(utf8, from, at), linesBefore));
+            if (begun && utf8[at] == '-' && isMarker(utf8, at)) {
+                documents.add(new YamlDocument(source, utf8, from, at, linesBefore));
                 from = at;
                 linesBefore = line;
             }
             // Directives, comments and empty lines belong to the document whose dashes follow them.
-            begun |= "%#\r\n".indexOf(utf8[at]) < 0;
-            while (at < utf8.length && utf8[at] != '\n') {
-                at++;
-            }
-            at++;
+            begun = begun || "%#\r\n".indexOf(utf8[at]) < 0;
+            at = endOfLine(utf8, at) + 1;
         }
-        documents.add(new YamlDocument(source, Arrays.copyOfRange(utf8, from, utf8.length), linesBefore));
+        documents.add(new YamlDocument(source, utf8, from, utf8.length, linesBefore));
         return documents;
     }
 
@@ -58,18 +61,40 @@ public final class YamlDocument {
      * @throws UserError when the document cannot be read
      */
     public List<Tree> read() {
-        String decoded = SourceText.decode(source, linesBefore, utf8);
+        String decoded = SourceText.decode(source, linesBefore, Arrays.copyOfRange(utf8, from, to));
         return new TreeBuilder(new SourceText(source, linesBefore, decoded)).documents();
     }
 
     /** The text, errors included: bytes that are not UTF-8 show as U+FFFD. */
     public String text() {
-        return new String(utf8, StandardCharsets.UTF_8);
+        return new String(utf8, from, to - from, StandardCharsets.UTF_8);
     }
 
     /** The position of a character of {@link #text()}. */
     public Position where(int index) {
         return SourceText.positionAfter(text().substring(0, index), source, linesBefore);
+    }
+
+    Position start() {
+        return new Position(source, linesBefore + 1, 1);
+    }
+
+    ByteBuffer bytes() {
+        return ByteBuffer.wrap(utf8, from, to - from);
+    }
+
+    /** The part of {@link #bytes} from the first such line up to the next one that is not indented; empty without one. */
+    ByteBuffer section(String firstLine) {
+        byte[] line = firstLine.getBytes(StandardCharsets.UTF_8);
+        int start = from;
+        while (start < to && !Arrays.equals(utf8, start, Math.min(to, start + line.length), line, 0, line.length)) {
+            start = Math.min(to, endOfLine(utf8, start) + 1);
+        }
+        int end = Math.min(to, start + line.length);
+        while (end < to && (utf8[end] == ' ' || utf8[end] == '\n' || utf8[end] == '\r')) {
+            end = Math.min(to, endOfLine(utf8, end) + 1);
+        }
+        return ByteBuffer.wrap(utf8, start, end - start);
     }
 
     private static byte[] utf8(String source, byte[] bytes) {
@@ -85,6 +110,14 @@ public final class YamlDocument {
             }
         }
         return bytes;
+    }
+
+    private static int endOfLine(byte[] utf8, int start) {
+        int end = start;
+        while (end < utf8.length && utf8[end] != '\n') {
+            end++;
+        }
+        return end;
     }
 
     private static boolean isMarker(byte[] utf8, int at) {
