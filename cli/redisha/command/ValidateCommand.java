@@ -187,6 +187,8 @@ final class ValidateCommand extends Command {
                     "Give manifests (files, folders or '-'), or values with -f, --set or --profile.");
         }
         WorkTree tree = validation.workTree(paths, excluded);
+        tree.readInput(Stream.concat(ReleaseSearch.SIGNS.stream(), Repository.SIGNS.stream())
+                .toList());
         ReleaseSearch releases = new ReleaseSearch(tree);
         Repository repository = validation.read(tree, environment.in(), excluded, releases.files());
         if (releases.isEmpty()) {

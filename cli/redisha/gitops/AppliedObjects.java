@@ -14,6 +14,7 @@ import redisha.finding.Finding;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
+import redisha.repository.Sign;
 import redisha.repository.WorkTree;
 import redisha.validate.MisspeltNames;
 import redisha.validate.input.Overlay;
@@ -25,8 +26,10 @@ final class AppliedObjects {
     /** The keys at the top of an object. */
     static final String KEYS = "apiVersion kind metadata sops spec status";
 
-    private static final Pattern KINDS = Pattern.compile(
+    private static final Pattern KIND = Pattern.compile(
             "kind[\"']?: *[\"']?(Helm|Application|GitRepository|OCIRepository|Kustomization|ConfigMap|Secret)");
+
+    static final Sign KINDS = new Sign(text -> KIND.matcher(text).find());
 
     private final Map<Path, List<Manifest>> byFile = new LinkedHashMap<>();
     private final Map<List<String>, List<Manifest>> byKindAndName = new HashMap<>();
@@ -52,7 +55,7 @@ final class AppliedObjects {
         Map<Path, String> names = new LinkedHashMap<>();
         for (Path file : tree.files()) {
             names.put(file, tree.name(file));
-            if (KINDS.matcher(WorkTree.text(file)).find()) {
+            if (tree.has(file, KINDS)) {
                 byFile.put(
                         file, tree.documents(file).stream().map(Field::manifest).toList());
                 byFile.get(file).forEach(object -> byKindAndName

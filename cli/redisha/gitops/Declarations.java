@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
+import redisha.repository.Sign;
 import redisha.repository.WorkTree;
 
 /** The one list of the tools whose declarations are read. */
@@ -13,6 +14,9 @@ final class Declarations {
     private static final String ARGO = "argoproj.io/Application";
     private static final String ARGO_SET = "argoproj.io/ApplicationSet";
     private static final String K3S = "helm.cattle.io/HelmChart";
+
+    /** What the files of Helmfile, kustomize and Fleet have if they declare a release. */
+    static final Sign OF_FILE = Sign.anyOf("releases", "helm");
 
     private Declarations() {}
 
@@ -42,8 +46,7 @@ final class Declarations {
     }
 
     private static Stream<Declaration> ofFile(Path file, AppliedObjects objects, WorkTree tree) {
-        String text = WorkTree.text(file);
-        if (!text.contains("releases") && !text.contains("helm")) {
+        if (!tree.has(file, OF_FILE)) {
             return Stream.empty();
         }
         return tree.documents(file).stream().flatMap(root -> {

@@ -6,21 +6,35 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import redisha.finding.Finding;
+import redisha.repository.Sign;
 import redisha.repository.WorkTree;
 import redisha.values.ValuesReader;
 
 /** The releases of redisha's chart of which the input has at least one file. */
 public final class ReleaseSearch {
     /** What a manifest has if it declares a release or holds values. */
-    private static final Pattern SIGNS = Pattern.compile(
-            "HelmRelease|HelmChart|kind[\"']?: *[\"']?Application|helmCharts|dependencies|values\\.yaml");
+    private static final List<String> OF_RELEASE =
+            List.of("HelmRelease", "HelmChart", "helmCharts", "dependencies", "values.yaml");
+
+    private static final Pattern APPLICATION = Pattern.compile("kind[\"']?: *[\"']?Application");
+
+    private static final Sign MAY_BE_OF_RELEASE = new Sign(text -> !text.contains("apiVersion")
+            || OF_RELEASE.stream().anyMatch(text::contains)
+            || text.contains("Application") && APPLICATION.matcher(text).find());
 
     /** What some file has if a repository uses the chart. */
-    private static final List<String> OF_CHART =
-            List.of(ChartReference.NAME, "generatedAs:", "redisha", "chartContent");
+    private static final Sign OF_CHART = Sign.anyOf(ChartReference.NAME, "generatedAs:", "redisha", "chartContent");
+
+    /** What the search asks about the text of every file. */
+    public static final List<Sign> SIGNS = List.of(
+            MAY_BE_OF_RELEASE,
+            OF_CHART,
+            UnknownTools.NAMES_CHART,
+            UnknownTools.CHART_IN_LINE,
+            AppliedObjects.KINDS,
+            Declarations.OF_FILE);
 
     private final WorkTree tree;
     private final Set<DeclaredRelease> releases = new LinkedHashSet<>();
@@ -30,10 +44,9 @@ public final class ReleaseSearch {
     public ReleaseSearch(WorkTree tree) {
         this.tree = tree;
         tree.files().stream().filter(tree::isInput).forEach(this::addUnknown);
-        if (anyText(text -> !text.contains("apiVersion") || SIGNS.matcher(text).find())) {
+        if (anyHas(MAY_BE_OF_RELEASE)) {
             tree.addSurroundings();
-            if (tree.files().stream().anyMatch(file -> file.endsWith(ArgoCd.PLUGIN_FILE))
-                    || anyText(text -> OF_CHART.stream().anyMatch(text::contains))) {
+            if (tree.files().stream().anyMatch(file -> file.endsWith(ArgoCd.PLUGIN_FILE)) || anyHas(OF_CHART)) {
                 search();
                 releases.removeIf(release -> release.files().stream().noneMatch(tree::isInput));
                 read.removeIf(file -> !tree.isInput(file));
@@ -41,8 +54,8 @@ public final class ReleaseSearch {
         }
     }
 
-    private boolean anyText(Predicate<String> wanted) {
-        return tree.files().stream().map(WorkTree::text).anyMatch(wanted);
+    private boolean anyHas(Sign sign) {
+        return tree.files().stream().anyMatch(file -> tree.has(file, sign));
     }
 
     private void search() {

@@ -113,7 +113,11 @@ public final class ManifestFiles {
     }
 
     /** @param given the path as the user wrote it */
-    private static ReadFile readFile(Path file, String given, Origin origin) {
+    private ReadFile readFile(Path file, String given, Origin origin) {
+        Optional<ManifestReader.Parsed> known = tree.parsed(file.toString());
+        if (known.isPresent()) {
+            return new ReadFile(Optional.of(file), origin, known.get().content());
+        }
         try (InputStream content = Files.newInputStream(file)) {
             return Files.size(file) > LARGEST
                     ? tooLarge(file.toString())

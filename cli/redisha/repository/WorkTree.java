@@ -7,7 +7,6 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,14 +14,18 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.finding.UserError;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
+import redisha.manifest.ManifestReader;
+import redisha.manifest.ManifestReader.Parsed;
+import redisha.yaml.RepeatedData;
 import redisha.yaml.RepeatedKey;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlDocument;
@@ -40,6 +43,9 @@ public final class WorkTree {
     private static final Pattern ENCRYPTED =
             Pattern.compile("\0GITCRYPT\0|\\$ANSIBLE_VAULT|age-encryption\\.org|-----BEGIN |U2FsdGVk");
 
+    /** What every template of Helm or Helmfile has. */
+    public static final Sign BRACES = Sign.anyOf("{{");
+
     /** The limit for a values file. */
     private static final int LARGEST = 16 << 20;
 
@@ -51,8 +57,14 @@ public final class WorkTree {
 
     private final Map<String, Walk> walks = new HashMap<>();
     private final Set<Path> files = new TreeSet<>();
-    private final Set<Path> broken = new HashSet<>();
-    private final Map<Path, List<Field>> documents = new HashMap<>();
+    private final Set<Path> broken = ConcurrentHashMap.newKeySet();
+    private final Map<Path, List<Field>> documents = new ConcurrentHashMap<>();
+    private final Map<Path, Map<Sign, Boolean>> signs = new ConcurrentHashMap<>();
+
+    /** The files of the input by their names, which are part of each position in them. */
+    private final Map<String, Parsed> parsed = new ConcurrentHashMap<>();
+
+    private List<Sign> usualSigns = List.of();
 
     /** @param paths files, folders, or {@code -} for standard input */
     public WorkTree(List<String> paths, Predicate<Path> isExcluded) {
@@ -65,6 +77,38 @@ public final class WorkTree {
             }
             add(walk(path).map(Walk::files).orElse(List.of(Path.of(path))));
         });
+    }
+
+    /**
+     * Reads each file of the input once, on all processors. What stays of a file is its documents, and whether it has these
+     * signs. Any other question reads it again.
+     */
+    public void readInput(List<Sign> usual) {
+        usualSigns = Stream.concat(Stream.of(BRACES), usual.stream()).toList();
+        RepeatedData repeated = new RepeatedData();
+        List.copyOf(files).parallelStream().forEach(file -> {
+            String name = name(file);
+            byte[] bytes = bytes(Path.of(name));
+            signs.put(file, usualSignsIn(text(bytes)));
+            if (bytes.length > 0 && !fileName(file).endsWith(".gotmpl")) {
+                parsed.put(name, ManifestReader.parse(name, bytes, repeated));
+            }
+        });
+    }
+
+    /** Empty unless {@link #readInput} has read a file of this name. */
+    Optional<Parsed> parsed(String name) {
+        return Optional.ofNullable(parsed.get(name));
+    }
+
+    public boolean has(Path file, Sign sign) {
+        return usualSigns.contains(sign)
+                ? signs.computeIfAbsent(file, key -> usualSignsIn(text(file))).get(sign)
+                : sign.isIn(text(file));
+    }
+
+    private Map<Sign, Boolean> usualSignsIn(String text) {
+        return usualSigns.stream().collect(Collectors.toMap(sign -> sign, sign -> sign.isIn(text)));
     }
 
     /** Adds the rest of the repositories that the input is in, without the folders that Git ignores. */
@@ -218,7 +262,10 @@ public final class WorkTree {
     }
 
     public static String text(Path file) {
-        byte[] bytes = bytes(file);
+        return text(bytes(file));
+    }
+
+    private static String text(byte[] bytes) {
         boolean isWide = bytes.length > 1 && bytes[0] + bytes[1] == (byte) 0xFE + (byte) 0xFF;
         return new String(bytes, isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).replace("\uFEFF", "");
     }
@@ -251,8 +298,21 @@ public final class WorkTree {
 
     /** The documents of a file that are maps and can be read. */
     public List<Field> documents(Path file) {
-        return documents.computeIfAbsent(
-                file, key -> isTemplate(file) ? templateDocuments(file) : maps(file, bytes(file), YamlDocument::read));
+        // Not computeIfAbsent: a large file is parsed by several threads, which may ask for other files meanwhile.
+        if (!documents.containsKey(file)) {
+            documents.putIfAbsent(
+                    file, has(file, BRACES) && isTemplate(file) ? templateDocuments(file) : plainDocuments(file));
+        }
+        return documents.get(file);
+    }
+
+    private List<Field> plainDocuments(Path file) {
+        Parsed read =
+                parsed(name(file)).orElseGet(() -> ManifestReader.parse(name(file), bytes(file), new RepeatedData()));
+        if (read.isBroken()) {
+            broken.add(file);
+        }
+        return maps(file, read.documents().stream());
     }
 
     public Optional<Field> document(Path file) {
@@ -261,22 +321,27 @@ public final class WorkTree {
 
     /** Branches may repeat a key. If they choose the chart, nothing says whose values the others are. */
     public List<Field> templateDocuments(Path file) {
-        return maps(file, GoTemplate.withoutExpressions(text(file)).getBytes(StandardCharsets.UTF_8), document -> {
-            List<RepeatedKey> repeated = new ArrayList<>();
-            String inPlace = "\n".repeat(document.where(0).line() - 1) + document.text();
-            List<Tree> trees = YamlReader.read(name(file), inPlace.getBytes(StandardCharsets.UTF_8), repeated);
-            if (repeated.stream().anyMatch(each -> each.name().equals("chart"))) {
-                throw new UserError("branches choose the chart", "");
-            }
-            return trees;
-        });
+        byte[] yaml = GoTemplate.withoutExpressions(text(file)).getBytes(StandardCharsets.UTF_8);
+        return maps(
+                file,
+                readable(file, () -> YamlDocument.split(name(file), yaml))
+                        .flatMap(document -> readable(file, () -> withBranches(file, document))));
     }
 
-    private List<Field> maps(Path file, byte[] yaml, Function<YamlDocument, List<Tree>> reading) {
-        return readable(file, () -> YamlDocument.split(name(file), yaml))
-                .flatMap(document -> readable(file, () -> reading.apply(document)))
-                .filter(Tree.Mapping.class::isInstance)
-                .map(tree -> new Manifest(name(file), (Tree.Mapping) tree).root())
+    private List<Tree> withBranches(Path file, YamlDocument document) {
+        List<RepeatedKey> repeated = new ArrayList<>();
+        String inPlace = "\n".repeat(document.where(0).line() - 1) + document.text();
+        List<Tree> trees = YamlReader.read(name(file), inPlace.getBytes(StandardCharsets.UTF_8), repeated);
+        if (repeated.stream().anyMatch(each -> each.name().equals("chart"))) {
+            throw new UserError("branches choose the chart", "");
+        }
+        return trees;
+    }
+
+    private List<Field> maps(Path file, Stream<Tree> trees) {
+        String name = name(file);
+        return trees.filter(Tree.Mapping.class::isInstance)
+                .map(tree -> new Manifest(name, (Tree.Mapping) tree).root())
                 .toList();
     }
 

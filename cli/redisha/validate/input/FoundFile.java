@@ -12,6 +12,7 @@ import redisha.manifest.LoadedManifests;
 import redisha.manifest.Manifest;
 import redisha.manifest.ManifestReader;
 import redisha.repository.ManifestFiles;
+import redisha.repository.Sign;
 import redisha.repository.Walk;
 import redisha.repository.WorkTree;
 
@@ -36,14 +37,22 @@ final class FoundFile {
     private static final Pattern COMMON_API = Pattern.compile(
             "v1|(apps|batch|policy|autoscaling|(rbac\\.authorization|networking|storage)\\.k8s\\.io)/.*");
 
+    private static final Sign YTT =
+            new Sign(text -> text.contains("#@") && YTT_CODE.matcher(text).find());
+    private static final Sign DIRECTIVE = Sign.anyOf("$patch:");
+    private static final Sign LOCKED = new Sign(text -> text.startsWith("\0GITCRYPT\0"));
+
+    /** What is asked about every file. */
+    static final List<Sign> SIGNS = List.of(YTT, DIRECTIVE, LOCKED);
+
+    private final WorkTree tree;
     private final Path path;
     private final LoadedManifests content;
-    private final String text;
 
-    FoundFile(Path path, LoadedManifests content) {
+    FoundFile(WorkTree tree, Path path, LoadedManifests content) {
+        this.tree = tree;
         this.path = path;
         this.content = content;
-        this.text = WorkTree.text(path);
     }
 
     /** Whether any file below a folder is meant as a manifest. */
@@ -58,12 +67,12 @@ final class FoundFile {
     /** Why a file that no kustomization lists as a resource is left out; empty if it is judged. */
     Optional<Unchecked> reasonToLeaveOut() {
         List<Manifest> objects = content.manifests();
-        if (WorkTree.isInChart(path) && text.contains("{{")
-                || text.contains("#@") && YTT_CODE.matcher(text).find()
+        if (WorkTree.isInChart(path) && tree.has(path, WorkTree.BRACES)
+                || tree.has(path, YTT)
                 || !content.findings().isEmpty() && isTemplate()) {
             return Optional.of(Unchecked.TEMPLATE);
         }
-        if (text.contains("$patch:")
+        if (tree.has(path, DIRECTIVE)
                 && !objects.isEmpty()
                 && hasDirective(objects.stream().map(Manifest::root))) {
             return Optional.of(Unchecked.PATCH);
@@ -94,6 +103,7 @@ final class FoundFile {
     }
 
     private List<Finding> errorsWithoutExpressions() {
+        String text = WorkTree.text(path);
         String plain = STATEMENT.matcher(text).replaceAll("").replaceAll(EXPRESSION, "x");
         return plain.equals(text)
                 ? syntaxErrors(content)
@@ -108,7 +118,7 @@ final class FoundFile {
 
     /** Whether git-crypt has encrypted the whole file. */
     boolean isLocked() {
-        return text.startsWith("\0GITCRYPT\0");
+        return tree.has(path, LOCKED);
     }
 
     private static boolean hasDirective(Stream<Field> fields) {
@@ -140,6 +150,7 @@ final class FoundFile {
                 || content.findings().get(0).where().line() == 0) {
             return true;
         }
+        String text = WorkTree.text(path);
         return text.stripLeading().startsWith("{")
                 ? !syntaxErrors(content).isEmpty() && text.contains("apiVersion") && text.contains("kind")
                 : hasKeysOfObject(text);

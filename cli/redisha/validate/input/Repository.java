@@ -22,6 +22,7 @@ import redisha.repository.Glob;
 import redisha.repository.ManifestFiles;
 import redisha.repository.ManifestFiles.Origin;
 import redisha.repository.ManifestFiles.ReadFile;
+import redisha.repository.Sign;
 import redisha.repository.WorkTree;
 
 /**
@@ -29,6 +30,9 @@ import redisha.repository.WorkTree;
  * it is applied with. Files that the user names are judged together, as manifests.
  */
 public final class Repository {
+    /** What it asks about the text of every file. */
+    public static final List<Sign> SIGNS = FoundFile.SIGNS;
+
     private final List<Manifest> manifests = new ArrayList<>();
     private final List<Finding> findings = new ArrayList<>();
     private final List<Manifest> named = new ArrayList<>();
@@ -172,7 +176,7 @@ public final class Repository {
 
     private void addFound(ReadFile file, Path given, Path path) {
         List<Manifest> objects = file.content().manifests();
-        FoundFile text = new FoundFile(path, file.content());
+        FoundFile text = new FoundFile(tree, path, file.content());
         boolean isListed = !kustomizations.listing(path).isEmpty();
         Unchecked reason = isListed ? null : text.reasonToLeaveOut().orElse(null);
         hasUnreadObjects |= WorkTree.isInChart(path);
