@@ -90,6 +90,8 @@ final class KubernetesApis {
                             words.get(0), Integer.parseInt(words.get(1)), words.get(2), words.subList(3, words.size())))
                     .toList();
 
+    private static final Pattern PREVIEW = Pattern.compile("(.*/)?v\\d+(alpha|beta)\\d+");
+
     private final Map<String, List<String>> kinds = new TreeMap<>(Comparator.comparing(KubernetesApis::preference));
     private final int minor;
 
@@ -114,7 +116,7 @@ final class KubernetesApis {
 
     /** Kubernetes serves these only on request. */
     private static boolean isPreview(String apiVersion) {
-        return apiVersion.matches("(.*/)?v\\d+(alpha|beta)\\d+");
+        return PREVIEW.matcher(apiVersion).matches();
     }
 
     /**
@@ -178,8 +180,9 @@ final class KubernetesApis {
 
     /** The API version that has a kind, the preferred one first. */
     private Optional<String> versionOf(String kind) {
-        return kinds.keySet().stream()
-                .filter(version -> kinds.get(version).contains(kind))
+        return kinds.entrySet().stream()
+                .filter(version -> version.getValue().contains(kind))
+                .map(Map.Entry::getKey)
                 .findFirst();
     }
 

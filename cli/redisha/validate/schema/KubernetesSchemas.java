@@ -127,6 +127,10 @@ public final class KubernetesSchemas {
 
     /** The check for objects of this kind, empty when there is none. */
     Optional<SchemaCheck> find(Manifest manifest) {
+        // A custom resource does not load the validator.
+        if (!bundle.names().contains(definition(manifest))) {
+            return Optional.empty();
+        }
         return checks.computeIfAbsent(
                 definition(manifest), definition -> loaded.computeIfAbsent(bundle, SchemaCheck::ofKinds)
                         .definition(definition));

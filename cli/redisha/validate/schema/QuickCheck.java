@@ -64,17 +64,25 @@ public final class QuickCheck {
     }
 
     private boolean passes(Tree schema, Tree tree) {
-        return Boolean.TRUE.equals(value(schema))
-                || schema instanceof Tree.Mapping map
-                        && map.entries().values().stream()
-                                .allMatch(keyword -> passes(keyword.key(), keyword.value(), map, tree));
+        if (!(schema instanceof Tree.Mapping map)) {
+            return Boolean.TRUE.equals(value(schema));
+        }
+        for (Tree.Entry keyword : map.entries().values()) {
+            if (!passes(keyword.key(), keyword.value(), map, tree)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private boolean passes(String keyword, Tree demand, Tree.Mapping schema, Tree tree) {
         return switch (keyword) {
             case "$schema", "$id", "$defs", "title", "description", "default" -> true;
             case "$ref" -> passes(text(demand).substring("#/$defs/".length()), tree);
-            case "type" -> list(demand).stream().anyMatch(type -> isOfType(text(type), tree));
+            case "type" ->
+                demand instanceof Tree.Sequence types
+                        ? types.items().stream().anyMatch(type -> isOfType(text(type), tree))
+                        : isOfType(text(demand), tree);
             case "properties" ->
                 given(tree).stream().allMatch(entry -> {
                     Tree property = ((Tree.Mapping) demand).get(entry.key());

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
@@ -14,6 +15,7 @@ import redisha.validate.rule.Findings;
 import redisha.validate.rule.Input;
 import redisha.validate.rule.Rule;
 import redisha.yaml.JsonWriter;
+import redisha.yaml.Tree;
 
 /** Labels, annotations and the selectors over them. */
 final class LabelRules {
@@ -35,6 +37,15 @@ final class LabelRules {
             List.of("StatefulSet", "Deployment", "DaemonSet", "ReplicaSet", "ReplicationController");
 
     private static final int LIMIT = 256 * 1024;
+
+    /** The quotes or brackets around a value or key of JSON, and the two characters that part it from the next. */
+    private static final int PUNCTUATION = 4;
+
+    /** What each byte of a text may become in JSON: itself or an escape. Java encodes half of a surrogate pair as '?'. */
+    private static final int[] MOST_BYTES = IntStream.range(0, 256)
+            .map(each -> each >= ' ' && each <= '~' && "\"\\&<>?".indexOf(each) < 0 ? 1 : 6)
+            .toArray();
+
     private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
     /** The {@code metadata} of each object, of its pod template and of its claim templates. */
@@ -88,6 +99,9 @@ final class LabelRules {
         if (options.contains("ServerSideApply=true") || options.contains("Replace=true")) {
             return;
         }
+        if (LAST_APPLIED.length() + mostBytesInJson(manifest.tree()) <= LIMIT) {
+            return;
+        }
         String json = JsonWriter.compact(manifest.root().plain())
                 .replace("<", "\\u003c")
                 .replace(">", "\\u003e")
@@ -95,6 +109,31 @@ final class LabelRules {
         if ((LAST_APPLIED + json).getBytes(StandardCharsets.UTF_8).length > LIMIT) {
             findings.add(manifest.root(), "kubectl apply copies it into an annotation, for which it is too large");
         }
+    }
+
+    /** An upper limit, which is found much faster than the JSON is written. */
+    private static long mostBytesInJson(Tree tree) {
+        long bytes = PUNCTUATION;
+        if (tree instanceof Tree.Mapping map) {
+            for (Tree.Entry entry : map.entries().values()) {
+                bytes += PUNCTUATION + mostBytesInJson(entry.key()) + mostBytesInJson(entry.value());
+            }
+        } else if (tree instanceof Tree.Sequence list) {
+            for (Tree item : list.items()) {
+                bytes += mostBytesInJson(item);
+            }
+        } else {
+            bytes += mostBytesInJson(tree.plain() instanceof String text ? text : JsonWriter.compact(tree.plain()));
+        }
+        return bytes;
+    }
+
+    private static long mostBytesInJson(String text) {
+        long bytes = 0;
+        for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
+            bytes += MOST_BYTES[each & 0xFF];
+        }
+        return bytes;
     }
 
     /** The maps in which the API server refuses a null. */
