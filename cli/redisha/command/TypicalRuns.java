@@ -2,9 +2,14 @@ package redisha.command;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import redisha.repository.Walk;
 
 /**
  * Runs the most common commands, so that Java can write an archive of the classes that they load. Commands that are missing
@@ -15,12 +20,38 @@ final class TypicalRuns {
 
     private TypicalRuns() {}
 
-    /** @param args any argument adds a command with a mistake; the validator that explains it has a thousand classes */
-    public static void main(String[] args) {
+    /** A repository with a kustomization, a custom resource and a release of Flux. */
+    private static final Map<String, String> REPOSITORY = Map.of(
+            "kustomization.yaml",
+            "{namespace: prod, resources: [cache.yaml, flux.yaml], patches: [{patch: '[]', target: {kind: Service}}]}",
+            "flux.yaml",
+            """
+            apiVersion: kustomize.toolkit.fluxcd.io/v1
+            kind: Kustomization
+            metadata: {name: apps}
+            spec: {path: ./apps}
+            ---
+            apiVersion: source.toolkit.fluxcd.io/v1
+            kind: OCIRepository
+            metadata: {name: chart}
+            spec: {url: "oci://example.org/redisha/redis-ha"}
+            ---
+            apiVersion: helm.toolkit.fluxcd.io/v2
+            kind: HelmRelease
+            metadata: {name: queue}
+            spec: {chartRef: {kind: OCIRepository, name: chart}, values: {replicas: 3}}
+            """);
+
+    /**
+     * @param args any argument adds commands with many more classes: a repository, and a mistake, which the validator of
+     *     schemas explains
+     */
+    public static void main(String[] args) throws IOException {
         byte[] manifests = run("", "render", "cache", "-n", "prod", "--set", "haproxy.enabled=true");
         run("replicas: 5\n", "render", "-f", "-", "--no-validate", "-o", "json");
         if (args.length > 0) {
             run(TYPO, "render", "-f", "-");
+            validateRepository(manifests);
         }
         run("", "validate", "--profile", "redis-ha");
         run(new String(manifests, StandardCharsets.UTF_8), "validate", "-");
@@ -28,6 +59,22 @@ final class TypicalRuns {
         run("", "explain", "replicas");
         run("", "--help");
         run("", "nonsense");
+    }
+
+    private static void validateRepository(byte[] manifests) throws IOException {
+        Path folder = Files.createTempDirectory("redisha");
+        try {
+            Files.write(folder.resolve("cache.yaml"), manifests);
+            for (Map.Entry<String, String> file : REPOSITORY.entrySet()) {
+                Files.writeString(folder.resolve(file.getKey()), file.getValue());
+            }
+            run("", "validate", folder.toString());
+        } finally {
+            for (Path file : Walk.of(folder, below -> false).files()) {
+                Files.delete(file);
+            }
+            Files.delete(folder);
+        }
     }
 
     private static byte[] run(String input, String... args) {

@@ -398,9 +398,9 @@ class LauncherTest {
                     validate --release-from=small        | -XX:+UseParallelGC
                     validate -                           | -XX:+UseSerialGC
                     validate small                       | -XX:+UseSerialGC
-                    validate small large                 | -XX:+UseParallelGC
+                    validate small large                 | -XX:+UseSerialGC
                     validate folder                      | -XX:+UseSerialGC
-                    validate many                        | -XX:+UseParallelGC
+                    validate many                        | -XX:+UseSerialGC
                     validate --schema-location folder    | -XX:+UseSerialGC
                     capacity --nodes 3                   | -XX:+UseSerialGC
                     capacity --cluster large             | -XX:+UseParallelGC
