@@ -220,6 +220,13 @@ budget-allows-losing-quorum:
           kind: PodDisruptionBudget
           metadata: {name: cache}
           spec: {minAvailable: 50%, selector: {matchLabels: {app: cache}}}
+    - ConfigMap/cache: null
+      StatefulSet/cache-server spec.replicas: 5
+      add:
+        - apiVersion: policy/v1
+          kind: PodDisruptionBudget
+          metadata: {name: cache}
+          spec: {maxUnavailable: 2, selector: {matchLabels: {app: cache}}}
   breaks:
     - ConfigMap/cache: null
       add:
@@ -239,6 +246,13 @@ budget-allows-losing-quorum:
           kind: PodDisruptionBudget
           metadata: {name: cache}
           spec: {maxUnavailable: 50%, selector: {matchLabels: {app: cache}}}
+    - ConfigMap/cache: null
+      StatefulSet/cache-server spec.replicas: 5
+      add:
+        - apiVersion: policy/v1
+          kind: PodDisruptionBudget
+          metadata: {name: cache}
+          spec: {minAvailable: 2, selector: {matchLabels: {app: cache}}}
   mutants:
     - PodDisruptionBudget/orders-redis-ha-pdb spec.maxUnavailable: 50%
     - PodDisruptionBudget/orders-redis-ha-pdb spec.minAvailable: 1
