@@ -644,6 +644,41 @@
         </plugins>
       </build>
     </profile>
+    <!-- Changes the classes in small ways, and reports which changes no test notices: see docs/internals/tests.md. -->
+    <profile>
+      <id>pit</id>
+      <properties>
+        <excludedGroups>servers,cluster,long</excludedGroups>
+        <targetClasses>redisha.validate.rule.*,redisha.capacity.*,redisha.render.Checksum</targetClasses>
+        <targetTests>redisha.*Test</targetTests>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>1.20.4</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>1.2.3</version>
+              </dependency>
+            </dependencies>
+            <configuration>
+              <!-- The options of Surefire have the number of a fork, which PIT does not know. -->
+              <parseSurefireArgLine>false</parseSurefireArgLine>
+              <jvmArgs>
+                <jvmArg>-Djna.encoding=UTF-8</jvmArg>
+                <jvmArg>-XX:+UseSerialGC</jvmArg>
+                <jvmArg>-XX:TieredStopAtLevel=1</jvmArg>
+              </jvmArgs>
+              <outputFormats>HTML,CSV</outputFormats>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Makes the schemas of Kubernetes anew from the models of its official Java client (56 MB) and compares. -->
     <profile>
       <id>schemas</id>
