@@ -1,5 +1,7 @@
 package redisha;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -35,6 +37,21 @@ public final class Cases {
     /** The same for a list whose cases take seconds each. With {@code -Dcases=some} it is shortened as random cases are. */
     public static <T> List<T> sampleOfCostly(int quick, List<T> all) {
         return spread(of(quick, all.size()), all);
+    }
+
+    /**
+     * The same, but {@code -Dcommit=HASH} chooses other cases for each commit, so that all come round. Use it only for a list of
+     * which you have seen all cases pass, and never for cases on which the safety of data rests.
+     */
+    public static <T> List<T> rotatingSample(int quick, List<T> all) {
+        String commit = System.getProperty("commit", "");
+        List<T> rotated = new ArrayList<>(all);
+        Collections.rotate(rotated, commit.hashCode());
+        List<T> chosen = sampleOfCostly(quick, rotated);
+        System.out.printf(
+                "Trying %d of %d cases. To repeat this choice, add -Dcases=%s -Dcommit=%s%n",
+                chosen.size(), all.size(), CHOSEN, commit);
+        return chosen;
     }
 
     private static <T> List<T> spread(int wanted, List<T> all) {

@@ -201,7 +201,7 @@ class MistakesInBothWaysTest {
     }
 
     static List<CheckCase> checkCases() throws IOException {
-        return Cases.sampleOfCostly(4, CheckCase.all());
+        return Cases.rotatingSample(4, CheckCase.all());
     }
 
     @ParameterizedTest
