@@ -50,7 +50,7 @@ jobs:
       - run: .github/official-images ${{ matrix.profile }}
       - if: failure()
         run: |
-          for namespace in plain protected; do
+          for namespace in plain standby protected; do
             kubectl -n "$namespace" describe pods
             kubectl -n "$namespace" logs -l release --all-containers --prefix --tail=200 --ignore-errors
           done
