@@ -111,6 +111,8 @@ jobs:
         run: .github/verify-as-root servers -Dtest=RandomDrillTest "-Dseed=${GITHUB_RUN_NUMBER}0"
       - if: ${{ !cancelled() }}
         run: .github/verify-as-root servers '-Dtest=PairEventsTest#*every_event' "-Dseed=${GITHUB_RUN_NUMBER}00"
+      - if: ${{ !cancelled() }}
+        run: .github/verify-as-root servers '-Dtest=PairComparisonTest#a_random_story' "-Dseed=${GITHUB_RUN_NUMBER}00"
       - if: failure()
         uses: actions/upload-artifact@v6
         with:

@@ -52,7 +52,7 @@ public record ReleasedVersion(String name) {
         RECORDED.add(version + "/answers.txt", String.join("\n", record) + "\n");
     }
 
-    static List<ReleasedVersion> all() throws IOException {
+    public static List<ReleasedVersion> all() throws IOException {
         try (var files = Files.list(DATA)) {
             return files.filter(Files::isDirectory)
                     .map(folder -> new ReleasedVersion(folder.getFileName().toString()))

@@ -3,6 +3,7 @@ package redisha.pod;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -87,7 +88,8 @@ final class Containers implements AutoCloseable {
 
     /** Left to itself, unshare ends after the last process of its container. Only then are the ports and files free. */
     void kill(List<String> names) {
-        List<Process> doomed = names.stream().map(processes::remove).toList();
+        List<Process> doomed =
+                names.stream().map(processes::remove).filter(Objects::nonNull).toList();
         List<ProcessHandle> firsts = doomed.stream()
                 .filter(Process::isAlive)
                 .map(container -> container.children().findFirst().orElse(container.toHandle()))

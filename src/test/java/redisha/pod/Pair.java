@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** A source and its standby under writes, and what their users can do and see. It reads no record or note of the guards. */
 final class Pair implements AutoCloseable {
-    private static final int LIMIT_SECONDS = 60;
+    static final int LIMIT_SECONDS = 60;
 
     final Random random;
 
@@ -31,14 +31,19 @@ final class Pair implements AutoCloseable {
     private final Path folder;
     private final String title;
     private final Shell shell;
-    private final String password;
     private final List<Site> sites = new ArrayList<>();
     private final long begin = System.nanoTime();
 
     /** The writes that the standby was last seen to have. No event may lose one. */
     private Set<String> copied = Set.of();
 
+    private String password;
     private int marks;
+
+    /** What a site gets before its pods start. */
+    interface Preparation {
+        void prepare(Site site) throws IOException;
+    }
 
     Pair(Path folder, String title, Random random) {
         this.folder = folder;
@@ -50,16 +55,27 @@ final class Pair implements AutoCloseable {
 
     /** Returns the round trip of the link, in milliseconds. */
     int install(boolean fromBackup) throws IOException {
+        return install(site -> {
+            if (fromBackup && site == source) {
+                site.restore();
+            }
+        });
+    }
+
+    void installWithoutPassword(Preparation preparation) throws IOException {
+        password = null;
+        install(preparation);
+    }
+
+    private int install(Preparation preparation) throws IOException {
         int trip = Integer.getInteger("pair.trip", oneOf(List.of(0, 30, 150, 400)));
         tell("install with %s, %s password, a round trip of %d ms", shell, password == null ? "no" : "a", trip);
         source = addSite("east", "source");
         standby = addSite("west", "standby");
         source.link = source.side.linkTo(standby.side);
         standby.link = standby.side.linkTo(source.side);
-        if (fromBackup) {
-            source.restore();
-        }
         for (Site site : both()) {
+            preparation.prepare(site);
             site.link.delay(Duration.ofMillis(trip));
             site.start();
             site.proxy = site.members.proxy();
@@ -130,6 +146,10 @@ final class Pair implements AutoCloseable {
 
     void awaitTakeOver() {
         await(standby + " has taken over", standby::takesWrites);
+        swapRoles();
+    }
+
+    void swapRoles() {
         Site old = source;
         source = standby;
         standby = old;
@@ -172,13 +192,20 @@ final class Pair implements AutoCloseable {
                 .count();
     }
 
-    private Map<String, Integer> acknowledged() {
+    /** Whether the Redis of this member has all that clients were told is written. */
+    boolean hasAllWrites(Site site, int index) {
+        Set<String> writes =
+                site.members.askRedis(index, "SMEMBERS", PairClient.SET).lines().collect(Collectors.toSet());
+        return writes.containsAll(acknowledged().keySet());
+    }
+
+    Map<String, Integer> acknowledged() {
         Map<String, Integer> writes = new HashMap<>(source.client.acknowledged);
         writes.putAll(standby.client.acknowledged);
         return writes;
     }
 
-    private Map<String, Integer> lost() {
+    Map<String, Integer> lost() {
         Map<String, Integer> writes = acknowledged();
         source.askMaster("SMEMBERS", PairClient.SET).lines().forEach(writes::remove);
         return writes;

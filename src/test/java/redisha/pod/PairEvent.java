@@ -40,7 +40,7 @@ enum PairEvent {
     static final List<PairEvent> ORDINARY = List.of(SWITCH, POD_REPLACED, SIDE_RESTARTED, LINK_OUTAGE, FULL_SYNC);
 
     /** Seconds in which a standby would give up a silent source, with the times of {@link ScriptTimes}. */
-    private static final int SILENCE = 16;
+    static final int SILENCE = 16;
 
     /** Seconds in which every guard has looked at the other side. */
     private static final int ROUNDS = 8;
@@ -141,6 +141,11 @@ enum PairEvent {
     }
 
     private static void beginFullSync(Pair pair, int megabytes, Runnable faultOfLink) {
+        pair.await("a full sync has begun", provokeFullSync(pair, megabytes, faultOfLink));
+    }
+
+    /** The result tells whether the full sync has begun. */
+    static BooleanSupplier provokeFullSync(Pair pair, int megabytes, Runnable faultOfLink) {
         pair.tell("the link is down while the source writes more than its backlog");
         Link link = pair.standby.link;
         int dumps = link.dumps();
@@ -153,7 +158,7 @@ enum PairEvent {
         }
         link.mend();
         faultOfLink.run();
-        pair.await("a full sync has begun", () -> link.dumps() > dumps);
+        return () -> link.dumps() > dumps;
     }
 
     private static void switchWithoutDns(Pair pair) throws IOException {
@@ -470,7 +475,7 @@ enum PairEvent {
         demandNoRefusal(pair, refused);
     }
 
-    private static void isolate(Pair pair, Site site) {
+    static void isolate(Pair pair, Site site) {
         pair.tell("%s cannot reach its other side", site);
         site.link.refuse();
         site.link.disconnect();

@@ -45,12 +45,15 @@ class PairJudgeTest {
     }
 
     static Stream<Arguments> stories() {
-        String[] seeds = System.getProperty("pair.seeds", "12").split("\\.\\.");
         String[] stories = System.getProperty("pair.events", "").split(",");
-        return IntStream.rangeClosed(Integer.parseInt(seeds[0]), Integer.parseInt(seeds[seeds.length - 1]))
-                .boxed()
-                .flatMap(seed -> Stream.of(stories)
-                        .map(story -> Arguments.of(seed, story.isEmpty() ? drawn(seed) : named(story))));
+        return seeds("12").boxed().flatMap(seed -> Stream.of(stories)
+                .map(story -> Arguments.of(seed, story.isEmpty() ? drawn(seed) : named(story))));
+    }
+
+    /** Those of {@code -Dpair.seeds}, which is a number or FIRST..LAST. */
+    static IntStream seeds(String usual) {
+        String[] ends = System.getProperty("pair.seeds", usual).split("\\.\\.");
+        return IntStream.rangeClosed(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1]));
     }
 
     private static List<PairEvent> named(String story) {

@@ -6,10 +6,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import redisha.Await;
+import redisha.ReleasedVersion;
 import redisha.render.ConfigFiles;
 
 /** One release of a pair of source and standby. Both have the same names, as they may in two clusters. */
@@ -18,6 +21,7 @@ final class Side implements AutoCloseable {
     private final Members members;
     private Proxy proxy;
     private Link link;
+    private Map<String, String> releasedFiles;
 
     Side(Path folder, String yaml, Shell shell, String password) throws IOException {
         members = new Members(Files.createDirectories(folder), values.with(yaml), shell, password, null);
@@ -45,8 +49,31 @@ final class Side implements AutoCloseable {
     void update(String yaml, int... indexes) throws IOException {
         ConfigFiles files = ConfigFiles.of(values.with(yaml).release());
         for (int index : indexes) {
-            members.mount(index, files.mounted(), files.health());
+            if (releasedFiles == null) {
+                members.mount(index, files.mounted(), files.health());
+            } else {
+                Map<String, String> all = withReleasedScripts(files);
+                members.mount(index, all, all);
+            }
         }
+    }
+
+    /** From the next update on, the members get the scripts of that version. Its recording has none for a password. */
+    void useScriptsOf(ReleasedVersion version) throws IOException {
+        releasedFiles = version.files("standby");
+    }
+
+    /** The configuration has the ports of this test, and the scripts of the proxy must fit it. */
+    private Map<String, String> withReleasedScripts(ConfigFiles files) {
+        List<String> configuration =
+                ConfigFiles.CONFIGURATION.stream().map(ConfigFiles::keyOf).toList();
+        Map<String, String> all = new HashMap<>(releasedFiles);
+        files.mounted().forEach((name, text) -> {
+            if (configuration.contains(name) || name.startsWith("haproxy")) {
+                all.put(name, text);
+            }
+        });
+        return all;
     }
 
     /** As {@link #name}, through a link that is closed with this side. Call it once, before the start. */

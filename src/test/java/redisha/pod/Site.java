@@ -59,13 +59,27 @@ final class Site implements AutoCloseable {
     }
 
     void crash() {
-        members.crash(pods.stream().mapToInt(index -> index).toArray());
-        pods.clear();
+        crash(running());
+    }
+
+    /** The pods stay away until the next {@link #start}. */
+    void crash(List<Integer> indexes) {
+        members.crash(indexes.stream().mapToInt(index -> index).toArray());
+        indexes.forEach(pods::remove);
     }
 
     void crashPodsWithoutRedis() {
-        withoutRedis.forEach(index -> List.of("guard", "sentinel").forEach(kind -> members.kill(kind, index)));
-        pods.removeAll(withoutRedis);
+        crash(List.copyOf(withoutRedis));
+    }
+
+    List<Integer> running() {
+        return List.copyOf(pods);
+    }
+
+    /** The pods that run, without that of the master. */
+    List<Integer> replicas() {
+        int master = master();
+        return pods.stream().filter(index -> index != master).toList();
     }
 
     void lose() {
