@@ -259,7 +259,10 @@ class DefectsInConfigurationTest {
     @Test
     void b47_where_one_kind_of_server_has_tls_alone_every_link_has_tls() {
         RenderResult rendered = RenderResult.of(
-                "redis: {tlsPort: 6385}", "sentinel: {port: 0, tlsPort: 26385}", "tls: {secretName: s}");
+                "redis: {tlsPort: 6385}",
+                "sentinel: {port: 0, tlsPort: 26385}",
+                "tls: {secretName: s, certFile: redis.crt}",
+                "ignoreChecks: {plain-members: some clients have no TLS}");
 
         assertThat(rendered.lines("redis.conf")).contains("port 6379", "tls-replication yes");
         assertThat(rendered.lines("sentinel.conf")).contains("port 0", "tls-replication yes");
@@ -273,7 +276,8 @@ class DefectsInConfigurationTest {
         assertThat(RenderResult.of(
                                 "redis: {tlsPort: 6385, tlsReplication: true}",
                                 "sentinel: {tlsPort: 26385}",
-                                "tls: {secretName: s}")
+                                "tls: {secretName: s, certFile: redis.crt}",
+                                "ignoreChecks: {plain-members: some clients have no TLS}")
                         .errors())
                 .startsWith("<stdin>:1:40: warning: redis.tlsReplication: is true, but sentinel.tlsReplication is not:")
                 .endsWith("Give both the same value. [tls-links]\n");

@@ -20,8 +20,8 @@ class DefectsInObjectsTest {
         assertThat(RenderResult.of("redis: {tlsPort: 6385}", "sentinel: {tlsPort: 26385}")
                         .refusal())
                 .isEqualTo("<stdin>:1:18: tls.secretName: names no Secret, but a TLS port is on and redisha makes no"
-                        + " certificates. Make a Secret with certificate, key and CA (cert-manager does) and name it"
-                        + " here.\n");
+                        + " certificates. Make a Secret with certificate, key and CA and name it here, or name an issuer"
+                        + " of cert-manager in tls.issuerRef.name.\n");
     }
 
     @Test

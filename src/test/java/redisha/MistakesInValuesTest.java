@@ -115,7 +115,7 @@ class MistakesInValuesTest {
                 .doesNotContain("manifests.yaml");
         assertThat(OutputFolder.reason(new AccessDeniedException("/.o-123"))).isEqualTo("permission denied");
         assertThat(CommandRun.of("", "explain", "password").errors()).contains("redisPassword");
-        assertThat(CommandRun.of("", "explain", "tls.enabled").errors()).contains("redis.tlsPort");
+        assertThat(CommandRun.of("", "explain", "redis.tls").errors()).contains("tls.enabled");
     }
 
     @ParameterizedTest

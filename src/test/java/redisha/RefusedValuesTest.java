@@ -13,7 +13,8 @@ class RefusedValuesTest {
     private static final String REDIS = "StatefulSet/redis-ha-server";
     private static final String NO_CERTIFICATES =
             "tls.secretName: names no Secret, but a TLS port is on and redisha makes"
-                    + " no certificates. Make a Secret with certificate, key and CA (cert-manager does) and name it here.\n";
+                    + " no certificates. Make a Secret with certificate, key and CA and name it here, or name an issuer of"
+                    + " cert-manager in tls.issuerRef.name.\n";
 
     @Test
     void f01_auth_without_a_password() {
@@ -64,7 +65,7 @@ class RefusedValuesTest {
         assertThat(RenderResult.of("exporter: {enabled: true, sslEnabled: true}")
                         .refusal())
                 .isEqualTo("<stdin>:1:39: exporter.sslEnabled: is true, but Redis has no TLS port to speak to."
-                        + " Give redis.tlsPort a port and tls.secretName a Secret, or leave sslEnabled off.\n");
+                        + " Set tls.enabled and tls.secretName, or leave sslEnabled off.\n");
     }
 
     /** The file itself lacks a certificate, too; the chart does not get that far. */
@@ -73,7 +74,11 @@ class RefusedValuesTest {
         String[] values = {"redis: {tlsPort: 6385}", "sentinel: {tlsPort: 26385, authClients: true}"};
 
         assertThat(RenderResult.of(values).refusal()).isEqualTo("<stdin>:1:18: " + NO_CERTIFICATES);
-        RenderResult complete = RenderResult.of(values[0], values[1], "tls: {secretName: s}");
+        RenderResult complete = RenderResult.of(
+                values[0],
+                values[1],
+                "tls: {secretName: s, certFile: redis.crt}",
+                "ignoreChecks: {plain-members: some clients have no TLS}");
         assertThat(complete.errors())
                 .isEqualTo("<stdin>:2:41: warning: sentinel.authClients: the boolean true is taken as the text \"yes\"."
                         + " Put it in quotes.\n");

@@ -20,8 +20,10 @@ class DocumentedDefaultsTest {
     void theKeysThatMostUsersSetComeFirst() {
         Tree.Mapping read = Given.tree(TEXT.replaceAll("(?m)^( *)# (auth: false)$", "$1$2"));
 
-        assertThat(read.entries().keySet()).startsWith("profile", "auth", "existingSecret", "replicas");
-        assertThat(((Tree.Mapping) read.get("redis")).entries().keySet()).startsWith("resources", "config");
+        assertThat(read.entries().keySet())
+                .startsWith("profile", "passwordSecret", "auth", "existingSecret", "prometheusOperator", "replicas");
+        assertThat(((Tree.Mapping) read.get("redis")).entries().keySet())
+                .startsWith("containerMemory", "resources", "config");
         assertThat(((Tree.Mapping) read.get("sentinel")).entries().keySet()).startsWith("auth");
     }
 
