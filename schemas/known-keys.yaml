@@ -120,3 +120,4 @@ backup.s3.bucket: {now: backup.s3.destination}
 namespace: &namespace
   advice: Give the namespace with -n. A subchart is always in that of its parent; for another one, install Redis as a release of its own.
 namespaceOverride: *namespace
+tls.certManager: {now: tls.issuerRef}

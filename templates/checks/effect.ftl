@@ -37,6 +37,12 @@
 <#if c.changed("passwordSecret") && on(values.auth) && !on(values.existingSecret)>
   <@c.error "no-effect", "passwordSecret", "has no effect, because existingSecret is written and empty", "Remove existingSecret."/>
 </#if>
+<#if c.changed("passwordSecret") && on(values.sentinel.auth) && !on(values.sentinel.existingSecret) && !on(values.sentinel.password)>
+  <@c.error "no-effect", "sentinel.existingSecret", "is empty, which keeps passwordSecret from Sentinel", "Remove sentinel.existingSecret."/>
+</#if>
+<#if on(values.redis.containerMemory) && thousandths(text(values.redis.containerMemory)) lt thousandths("32Mi")>
+  <@c.error "too-little-memory", "redis.containerMemory", "is too little for Redis and the containers that prepare it", "Write at least 32Mi."/>
+</#if>
 <@overridden "sentinel.password", "sentinel.existingSecret", on(values.sentinel.auth) && on(values.sentinel.existingSecret)/>
 <@overridden "restore.s3.secret_key", "restore.s3.existingSecret", on(s3.existingSecret)/>
 <@overridden "haproxy.extraConfig", "haproxy.customConfig", on(values.haproxy.customConfig)/>

@@ -42,7 +42,8 @@
   </#list>
   <#if !hasSwitch>
     <#-- If the user has written the switch too, it is a decision. -->
-    <@c.switchedOff key, rule.needs[0], rule.refused?seq_contains("no-effect") && !c.written(rule.needs[0])/>
+    <#assign named = rule.needs?seq_contains("tls.enabled")?then("tls.enabled", text(rule.needs[0]))>
+    <@c.switchedOff key, named, rule.refused?seq_contains("no-effect") && !c.written(rule.needs[0]) && !c.written(named)/>
   <#elseif isUsed && rule.kind != "">
     <#assign value = valueAt(values, key)!"">
     <#if value?is_string>

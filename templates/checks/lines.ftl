@@ -47,7 +47,7 @@
           "Set " + server.name + "." + port + " instead."/>
     </#if>
   <#elseif name == "tls-replication" || name == "tls-cluster">
-    <#assign advice = "Set " + server.name + ".tlsPort and " + server.name + ".tlsReplication instead.">
+    <#assign advice = on(own.tlsPort)?then("Set " + server.name + ".tlsReplication instead.", "Set tls.enabled and tls.secretName instead.")>
     <#assign linksUseTls = on(own.tlsPort) && (on(own.tlsReplication) || !on(values.redis.port) || !on(values.sentinel.port))>
     <#if name == "tls-replication" && linksUseTls != yes>
       <@c.ofLine "tls-links", true, line, "does not fit the port at which the members reach each other", advice/>
@@ -96,6 +96,10 @@
   <#assign file = server.name + ".customConfig">
   <@missing server, server.name + ".tlsPort", "tls-port", true/>
   <@missing server, server.name + ".port", "port", true/>
+  <#if on(values.tls.enabled) && !c.written(server.name + ".tlsPort") && (c.lacks(server, "tls-port") || c.lacks(server, "port"))>
+    <@c.error "replaced-file", "tls.enabled", "has no effect on the server, because " + file + " replaces the whole file",
+        "Add the lines 'port 0', 'tls-port " + text(values[server.name].tlsPort!0) + "' and 'tls-replication yes' there, with the files of the certificate."/>
+  </#if>
   <@missing server, server.name + ".disableCommands", "rename-command", false/>
   <#list texts(values[server.name].config) as name, value>
     <#assign key = server.name + ".config." + name?replace(".", r"\."), directive = name?lower_case?replace("slave", "replica")>

@@ -1,10 +1,9 @@
 <#-- Values that fit a release into its cluster, and that need another value to have an effect. -->
 <#import "lib.ftl" as c>
 
-<#if on(values.redis.maxmemoryPercent)>
-  <#if !release.redis.hasCustomConfig && !c.written("redis.maxmemoryPercent")>
-    <#-- It follows from redis.containerMemory, and a maxmemory may override that. -->
-  <#elseif release.redis.hasCustomConfig || redisBytes((values.redis.config.maxmemory)!0) gt 0>
+<#-- What only follows from redis.containerMemory may be overridden. -->
+<#if on(values.redis.maxmemoryPercent) && c.written("redis.maxmemoryPercent")>
+  <#if release.redis.hasCustomConfig || redisBytes((values.redis.config.maxmemory)!0) gt 0>
     <@c.warning "overridden", "redis.maxmemoryPercent",
         "has no effect, because " + release.redis.hasCustomConfig?then("redis.customConfig", "redis.config.maxmemory") + " is used instead",
         "Remove one of the two."/>

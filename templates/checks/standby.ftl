@@ -11,6 +11,10 @@
 <#if release.otherSideHasTls && !release.redis.ports.hasTls>
   <@c.error "no-tls-port", "standby.tls", "is true, but the members have no certificates to trust", "Set tls.enabled and tls.secretName."/>
 </#if>
+<#if on(values.networkPolicy.clients) && release.hasHaproxy && release.haproxy.hasNetworkPolicy && !release.haproxy.networkPolicy.ingress?has_content>
+  <@c.warning "policy-bars-standby", "networkPolicy.clients", "admits only pods of this cluster, so the other side of the pair cannot connect",
+      "Add the addresses of the other cluster to haproxy.networkPolicy.ingressRules, as an ipBlock."/>
+</#if>
 <#if !on(values.persistentVolume.enabled) && !on(values.hostPath.path)>
   <@c.error "standby-volume", "standby.enabled", "needs volumes that outlive the pods, since they record which side is the source",
       "Set persistentVolume.enabled to true."/>

@@ -47,7 +47,12 @@
 <#if release.hasHaproxy>
   <#if text(values.haproxy.tls.authClients) == "yes" && release.haproxy.clientCa == "">
     <@c.error "no-ca", "haproxy.tls.authClients", "needs TLS in HAProxy, and the CA of the members to check certificates with",
-        "Set haproxy.tls.enabled, redis.tlsPort and tls.caCertFile."/>
+        "Set tls.enabled and tls.secretName, and keep the CA in tls.caCertFile."/>
+  </#if>
+  <#if on(values.tls.enabled) && release.haproxy.hasTls && release.haproxy.hasCustomConfig
+      && !release.haproxy.customConfig?matches(r"(?s).*\bbind[ \t][^\n]*[ \t]ssl\b.*")>
+    <@c.warning "plain-proxy", "tls.enabled", "does not reach HAProxy, because haproxy.customConfig has no bind with ssl",
+        "Add 'ssl crt " + release.haproxy.tls.certificate + "' to the bind for clients."/>
   </#if>
   <#if release.haproxy.mountsCertificate && !(issued && release.hasTls && release.haproxy.tls.certificate?ends_with("/tls-combined.pem"))>
     <#if release.haproxy.tls.secretName == "">

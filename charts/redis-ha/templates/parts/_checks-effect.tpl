@@ -91,6 +91,25 @@
       "fix" "Remove existingSecret."
       "at" "") }}
 {{- end }}
+{{- if and (has "passwordSecret" .input.changed) .Values.sentinel.auth (not .Values.sentinel.existingSecret) (not .Values.sentinel.password) }}
+  {{- include "redis-ha-1.10.0.checks-lib.error" (dict
+      "id" "no-effect"
+      "key" "sentinel.existingSecret"
+      "problem" "is empty, which keeps passwordSecret from Sentinel"
+      "fix" "Remove sentinel.existingSecret."
+      "at" "") }}
+{{- end }}
+{{- if and
+    .Values.redis.containerMemory
+    (lt (include "redis-ha-1.10.0.thousandths" (.Values.redis.containerMemory | default "" | default "") | atoi)
+      (include "redis-ha-1.10.0.thousandths" ("32Mi" | default "") | atoi)) }}
+  {{- include "redis-ha-1.10.0.checks-lib.error" (dict
+      "id" "too-little-memory"
+      "key" "redis.containerMemory"
+      "problem" "is too little for Redis and the containers that prepare it"
+      "fix" "Write at least 32Mi."
+      "at" "") }}
+{{- end }}
 {{- include "redis-ha-1.10.0.checks-effect.overridden" (dict
     "key" "sentinel.password"
     "by" "sentinel.existingSecret"

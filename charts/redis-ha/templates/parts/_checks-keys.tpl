@@ -78,10 +78,11 @@
     {{- $isUsed = not (empty (and $isUsed (include "redis-ha-1.10.0.valueAt" (list $.Values $path) | fromJsonArray | first))) }}
   {{- end }}
   {{- if not $hasSwitch }}
+    {{- $named := ternary "tls.enabled" (index .rule.needs 0 | default "") (has "tls.enabled" .rule.needs) }}
     {{- include "redis-ha-1.10.0.checks-lib.switchedOff" (dict
         "key" .key
-        "other" (index .rule.needs 0)
-        "isError" (and (has "no-effect" .rule.refused) (not (has (index .rule.needs 0) .input.written)))) }}
+        "other" $named
+        "isError" (and (has "no-effect" .rule.refused) (not (has (index .rule.needs 0) .input.written)) (not (has $named .input.written)))) }}
   {{- else if and $isUsed (ne .rule.kind "") }}
     {{- $value := include "redis-ha-1.10.0.valueAt" (list .Values .key) | fromJsonArray | first | default "" }}
     {{- if kindIs "string" $value }}

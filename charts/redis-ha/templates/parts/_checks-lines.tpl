@@ -37,7 +37,7 @@
           "fix" (printf "Set %v.%v instead." .server.name $port)) }}
     {{- end }}
   {{- else if or (eq $name "tls-replication") (eq $name "tls-cluster") }}
-    {{- $advice := printf "Set %v.tlsPort and %v.tlsReplication instead." .server.name .server.name }}
+    {{- $advice := ternary (printf "Set %v.tlsReplication instead." .server.name) "Set tls.enabled and tls.secretName instead." (not (empty $own.tlsPort)) }}
     {{- $linksUseTls := not (empty (and $own.tlsPort (or $own.tlsReplication (not .Values.redis.port) (not .Values.sentinel.port)))) }}
     {{- if and (eq $name "tls-replication") (ne $linksUseTls $yes) }}
       {{- include "redis-ha-1.10.0.checks-lib.ofLine" (dict
@@ -181,6 +181,20 @@
       "input" .input
       "Values" .Values
       "facts" .facts) }}
+  {{- if and
+      .Values.tls.enabled
+      (not (has (printf "%v.tlsPort" .server.name) .input.written))
+      (or
+        (include "redis-ha-1.10.0.checks-lib.lacks" (dict "server" .server "names" "tls-port") | eq "true")
+        (include "redis-ha-1.10.0.checks-lib.lacks" (dict "server" .server "names" "port") | eq "true")) }}
+    {{- include "redis-ha-1.10.0.checks-lib.error" (dict
+        "id" "replaced-file"
+        "key" "tls.enabled"
+        "problem" (printf "has no effect on the server, because %v replaces the whole file" $file)
+        "fix" (printf "Add the lines 'port 0', 'tls-port %v' and 'tls-replication yes' there, with the files of the certificate." (list
+          ((index .Values .server.name).tlsPort | default 0) | join ""))
+        "at" "") }}
+  {{- end }}
   {{- include "redis-ha-1.10.0.checks-lines.missing" (dict
       "server" .server
       "key" (printf "%v.disableCommands" .server.name)

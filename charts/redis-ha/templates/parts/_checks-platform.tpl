@@ -2,9 +2,8 @@
 {{/* Values that fit a release into its cluster, and that need another value to have an effect. */}}
 
 {{- define "redis-ha-1.10.0.checks-platform" }}
-{{ if .Values.redis.maxmemoryPercent }}
-  {{- if and (not .derived.redis.hasCustomConfig) (not (has "redis.maxmemoryPercent" .input.written)) }}
-  {{- else if or
+{{- if and .Values.redis.maxmemoryPercent (has "redis.maxmemoryPercent" .input.written) }}
+  {{- if or
       .derived.redis.hasCustomConfig
       (gt (include "redis-ha-1.10.0.redisBytes" (list ((.Values.redis.config).maxmemory | default 0) | join "") | atoi) 0) }}
     {{- include "redis-ha-1.10.0.checks-lib.warning" (dict

@@ -37,6 +37,14 @@
       "fix" "Set tls.enabled and tls.secretName."
       "at" "") }}
 {{- end }}
+{{- if and .Values.networkPolicy.clients .derived.hasHaproxy .derived.haproxy.hasNetworkPolicy (not .derived.haproxy.networkPolicy.ingress) }}
+  {{- include "redis-ha-1.10.0.checks-lib.warning" (dict
+      "id" "policy-bars-standby"
+      "key" "networkPolicy.clients"
+      "problem" "admits only pods of this cluster, so the other side of the pair cannot connect"
+      "fix" "Add the addresses of the other cluster to haproxy.networkPolicy.ingressRules, as an ipBlock."
+      "at" "") }}
+{{- end }}
 {{- if and (not .Values.persistentVolume.enabled) (not .Values.hostPath.path) }}
   {{- include "redis-ha-1.10.0.checks-lib.error" (dict
       "id" "standby-volume"

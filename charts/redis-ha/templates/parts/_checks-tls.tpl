@@ -85,7 +85,19 @@
         "id" "no-ca"
         "key" "haproxy.tls.authClients"
         "problem" "needs TLS in HAProxy, and the CA of the members to check certificates with"
-        "fix" "Set haproxy.tls.enabled, redis.tlsPort and tls.caCertFile."
+        "fix" "Set tls.enabled and tls.secretName, and keep the CA in tls.caCertFile."
+        "at" "") }}
+  {{- end }}
+  {{- if and
+      .Values.tls.enabled
+      .derived.haproxy.hasTls
+      .derived.haproxy.hasCustomConfig
+      (not (regexMatch (printf "^(?:(?s).*\\bbind[ \\t][^\\n]*[ \\t]ssl\\b.*)$") .derived.haproxy.customConfig)) }}
+    {{- include "redis-ha-1.10.0.checks-lib.warning" (dict
+        "id" "plain-proxy"
+        "key" "tls.enabled"
+        "problem" "does not reach HAProxy, because haproxy.customConfig has no bind with ssl"
+        "fix" (printf "Add 'ssl crt %v' to the bind for clients." .derived.haproxy.tls.certificate)
         "at" "") }}
   {{- end }}
   {{- if and .derived.haproxy.mountsCertificate (not (and $issued .derived.hasTls (hasSuffix "/tls-combined.pem" .derived.haproxy.tls.certificate))) }}

@@ -110,4 +110,4 @@ scrape-timeout-over-interval:
         - {port: metrics, interval: 1m30s, scrapeTimeout: 90001ms}
   mutants:
     - of: monitoring
-      ServiceMonitor/metrics-redis-ha-haproxy spec.endpoints[0].scrapeTimeout: 30s
+      ServiceMonitor/metrics-redis-ha-haproxy spec.endpoints[0]: {targetPort: 9101, interval: 15s, scrapeTimeout: 30s}
