@@ -46,12 +46,16 @@ final class TypicalRuns {
      * @param args any argument adds commands with many more classes: a repository, and a mistake, which the validator of
      *     schemas explains
      */
-    public static void main(String[] args) throws IOException {
+    public static void main(String[] args) {
         byte[] manifests = run("", "render", "cache", "-n", "prod", "--set", "haproxy.enabled=true");
         run("replicas: 5\n", "render", "-f", "-", "--no-validate", "-o", "json");
         if (args.length > 0) {
             run(TYPO, "render", "-f", "-");
-            validateRepository(manifests);
+            try {
+                validateRepository(manifests);
+            } catch (IOException noTemporaryFolder) {
+                // The archive still has the classes of the other commands.
+            }
         }
         run("", "validate", "--profile", "redis-ha");
         run(new String(manifests, StandardCharsets.UTF_8), "validate", "-");

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import redisha.finding.Finding;
 import redisha.finding.Position;
@@ -27,6 +29,7 @@ public final class ManifestFiles {
     private final InputStream stdin;
     private final WorkTree tree;
     private final List<ReadFile> read = new ArrayList<>();
+    private final Set<Path> taken = ConcurrentHashMap.newKeySet();
 
     /** How a path came into the input. Hidden folders and excluded paths are not read. */
     public enum Origin {
@@ -115,7 +118,8 @@ public final class ManifestFiles {
     /** @param given the path as the user wrote it */
     private ReadFile readFile(Path file, String given, Origin origin) {
         Optional<ManifestReader.Parsed> known = tree.parsed(file.toString());
-        if (known.isPresent()) {
+        // A file that is given twice has each object twice, and rules tell objects apart by their identity.
+        if (known.isPresent() && taken.add(file)) {
             return new ReadFile(Optional.of(file), origin, known.get().content());
         }
         try (InputStream content = Files.newInputStream(file)) {

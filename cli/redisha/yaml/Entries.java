@@ -11,7 +11,7 @@ import java.util.function.BiConsumer;
 
 /**
  * The entries of a small map, in their order and immutable. Most maps of a manifest have few keys, and as hash tables they
- * took more memory than all their texts.
+ * would take more memory than all their texts.
  */
 final class Entries extends AbstractMap<String, Tree.Entry> {
     /** Among more keys, a hash table finds one faster. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ForkJoinTask;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import redisha.finding.Finding;
@@ -28,15 +29,24 @@ public record Findings(Input input, Rule rule, List<Finding> all, boolean misses
     /** What these rules find, sorted by place. */
     public static List<Finding> of(Input input, List<Rule> rules) {
         // With fewer objects all rules are done before a second thread has started.
-        Stream<Rule> running = input.manifests().all().size() < MANY ? rules.stream() : rules.parallelStream();
-        return running.flatMap(rule -> {
-                    Findings findings = new Findings(input, rule, new ArrayList<>());
-                    rule.check().accept(input, findings);
-                    return findings.all().stream();
-                })
-                .distinct()
-                .sorted()
+        Stream<List<Finding>> found = input.manifests().all().size() < MANY
+                ? rules.stream().map(rule -> ofRule(input, rule))
+                : inParallel(input, rules);
+        return found.flatMap(List::stream).distinct().sorted().toList();
+    }
+
+    /** A task for each rule, since the few large parts of a parallel stream would differ much in their time. */
+    private static Stream<List<Finding>> inParallel(Input input, List<Rule> rules) {
+        List<ForkJoinTask<List<Finding>>> tasks = rules.stream()
+                .map(rule -> ForkJoinTask.adapt(() -> ofRule(input, rule)))
                 .toList();
+        return ForkJoinTask.invokeAll(tasks).stream().map(ForkJoinTask::join);
+    }
+
+    private static List<Finding> ofRule(Input input, Rule rule) {
+        Findings findings = new Findings(input, rule, new ArrayList<>());
+        rule.check().accept(input, findings);
+        return findings.all();
     }
 
     /**
