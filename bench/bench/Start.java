@@ -34,7 +34,7 @@ final class Start {
         Files.writeString(Path.of(args[1]), "[\n  " + String.join(",\n  ", json) + "\n]\n");
     }
 
-    /** One run of a command: seconds on the wall, seconds of processors, peak in MB. */
+    /** One run of a command: seconds on the wall, seconds of processors, peak in MiB. */
     private record Run(double wall, double processor, double peak) {}
 
     /**
@@ -65,12 +65,12 @@ final class Start {
         String markdown() {
             String own = String.format(Locale.ROOT, "| %s | %.0f ms ", what, 1000 * median(wall(first)));
             if (second.isEmpty()) {
-                return own + String.format(Locale.ROOT, "| not here | | | %.0f MB | |", median(peak(first)));
+                return own + String.format(Locale.ROOT, "| not here | | | %.0f MiB | |", median(peak(first)));
             }
             return own
                     + String.format(
                             Locale.ROOT,
-                            "| %.0f ms | %.2f | %.2f | %.0f MB | %.0f MB |",
+                            "| %.0f ms | %.2f | %.2f | %.0f MiB | %.0f MiB |",
                             1000 * median(wall(second)),
                             ratio(wall(first), wall(second)),
                             ratio(processor(first), processor(second)),
