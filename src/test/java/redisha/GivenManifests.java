@@ -13,13 +13,11 @@ import redisha.finding.Severity;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
-import redisha.validate.rule.Rule;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
 
 /** Objects for {@code validate}, from the cases of a rule. */
-record GivenManifests(List<Manifest> objects, Optional<Manifests> installed, int minor, List<Rule> rules)
-        implements Situation {
+record GivenManifests(List<Manifest> objects, Optional<Manifests> installed, int minor) implements Situation {
 
     /** For a finding in a file or a command: what stands before the word that it is about. */
     private static final Map<String, String> BEFORE_WORD = Map.of(
@@ -34,7 +32,7 @@ record GivenManifests(List<Manifest> objects, Optional<Manifests> installed, int
 
     @Override
     public List<Complaint> check() {
-        return AllRules.findings(objects, installed, minor, rules).stream()
+        return AllRules.findings(objects, installed, minor, AllRules.RULES).stream()
                 .map(finding -> new Complaint(
                         finding.rule(),
                         finding.object() + " " + finding.subject(),
@@ -59,7 +57,7 @@ record GivenManifests(List<Manifest> objects, Optional<Manifests> installed, int
         return edited.map(changed -> {
             List<Manifest> all = new ArrayList<>(objects);
             all.set(objects.indexOf(object), changed);
-            return new Followed(remedy.words(), new GivenManifests(all, installed, minor, rules));
+            return new Followed(remedy.words(), new GivenManifests(all, installed, minor));
         });
     }
 

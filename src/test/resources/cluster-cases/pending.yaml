@@ -36,6 +36,11 @@ QUOTA_NEEDS_AMOUNTS:
   - objects: [{kind: ResourceQuota, metadata: {name: q}, spec: {hard: {limits.memory: 2Gi}}}]
     first: --set ...--set redis.resources.limits.memory=256Mi ...
     step: init.resources
+  # The memory that this key sets stays as it is.
+  - objects: [*cpus]
+    set: redis.containerMemory=1Gi,redis.config.maxmemory-policy=noeviction,backup.enabled=true,backup.existingClaim=b
+    first: --set ...--set redis.resources.limits.cpu=250m --set redis.resources.limits.memory=1Gi ...--set backup.resources.limits.cpu=250m...
+    step: backup.resources
   # Only the backups and the test pod have no amounts.
   - objects: [{kind: ResourceQuota, metadata: {name: q}, spec: {hard: {requests.cpu: "2"}}}]
     set: backup.enabled=true,backup.existingClaim=b,init.resources.requests.cpu=10m,haproxy.init.resources.requests.cpu=10m
