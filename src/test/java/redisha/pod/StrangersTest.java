@@ -118,6 +118,7 @@ class StrangersTest {
             members.mount(2, released, released);
             members.start(2);
             members.awaitReady(2);
+            awaitOpenDoors(members);
 
             members.failOver();
 
@@ -140,6 +141,15 @@ class StrangersTest {
             }
 
             awaitTwoOthers(members);
+        }
+    }
+
+    /** Until their next round, the others refuse the SLAVEOF of the old Sentinel, whose failover would then wait for its timeout. */
+    private static void awaitOpenDoors(Members members) {
+        String old = "conf/peers/" + members.release().names().announce(2);
+        for (int index : List.of(0, 1)) {
+            Await.seen("different", () -> Members.read(members.data(index).resolve(old)));
+            Await.seen("OK", () -> members.askRedis(index, "ACL", "DRYRUN", "default", "SLAVEOF", "NO", "ONE"));
         }
     }
 
