@@ -362,6 +362,11 @@ final class Members implements AutoCloseable {
         system("sh", "-c", "kill -" + signal + " " + first.pid() + others + " 2>/dev/null || true");
     }
 
+    /** Kills what the first process of a container has started, such as the child of Redis that saves. */
+    void killChildren(String kind, int index) {
+        containers.first(kind + index).children().forEach(ProcessHandle::destroyForcibly);
+    }
+
     /** Waits for the end of a container. */
     int exitCode(String kind, int index) {
         return containers.exitCode(kind + index);
