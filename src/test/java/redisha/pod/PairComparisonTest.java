@@ -32,14 +32,14 @@ class PairComparisonTest {
             delimiter = '|',
             textBlock =
                     """
-                    1.8.0 | 1 | SLOW_FULL_SYNC    | SOURCE_LOSES_TWO_PODS   | SOURCE_IS_LOST
-                    1.8.0 | 0 | SLOW_FULL_SYNC    | REPLICAS_RETURN_EMPTY   | MASTER_IS_LOST
-                    1.8.0 | 1 | STANDBY_LOSES_POD | STANDBY_REJECTS_COMMAND | SOURCE_IS_LOST
+                    1.8.0 | 1 | SLOW_FULL_SYNC    | SOURCE_LOSES_TWO_PODS   | 40 | SOURCE_IS_LOST
+                    1.8.0 | 0 | SLOW_FULL_SYNC    | REPLICAS_RETURN_EMPTY   | 8  | MASTER_IS_LOST
+                    1.8.0 | 1 | STANDBY_LOSES_POD | STANDBY_REJECTS_COMMAND | 8  | SOURCE_IS_LOST
                     """)
     void a_story_that_once_lost_writes(
-            String released, int neededReplicas, PairTrouble first, PairTrouble second, Ending ending)
+            String released, int neededReplicas, PairTrouble first, PairTrouble second, int seconds, Ending ending)
             throws IOException {
-        Outcome outcome = compare(new PairStory(SEED, neededReplicas, first, second, ending), released);
+        Outcome outcome = compare(new PairStory(SEED, neededReplicas, first, second, seconds, ending), released);
 
         assertThat(outcome.hasBegun()).as("both troubles have begun").isTrue();
     }

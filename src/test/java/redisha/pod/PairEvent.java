@@ -40,7 +40,7 @@ enum PairEvent {
     static final List<PairEvent> ORDINARY = List.of(SWITCH, POD_REPLACED, SIDE_RESTARTED, LINK_OUTAGE, FULL_SYNC);
 
     /** Seconds in which a standby would give up a silent source, with the times of {@link ScriptTimes}. */
-    static final int SILENCE = 16;
+    private static final int SILENCE = 16;
 
     /** Seconds in which every guard has looked at the other side. */
     private static final int ROUNDS = 8;

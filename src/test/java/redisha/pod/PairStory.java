@@ -11,10 +11,14 @@ import redisha.ReleasedVersion;
 /**
  * A pair under writes gets a trouble, and a second one while the first lasts. Then the story ends, and clients look for their writes.
  *
- * @param seed chooses the shell, the round trip and the pods
+ * @param seed chooses the shell and the round trip
  * @param neededReplicas min-replicas-to-write
+ * @param seconds how long both troubles last
  */
-record PairStory(int seed, int neededReplicas, PairTrouble first, PairTrouble second, Ending ending) {
+record PairStory(int seed, int neededReplicas, PairTrouble first, PairTrouble second, int seconds, Ending ending) {
+    /** A calm guard rests for 30 s, so only the longer time shows all that the guards do about a trouble. */
+    private static final List<Integer> SECONDS = List.of(8, 40);
+
     /** Before anything is lost, the members that will remain get time to copy all writes. */
     enum Ending {
         /** The link is mended, and all pods return. */
@@ -51,14 +55,15 @@ record PairStory(int seed, int neededReplicas, PairTrouble first, PairTrouble se
     static PairStory drawn(int seed) {
         Random random = PairJudgeTest.random(seed, "story");
         PairTrouble first = PairTrouble.values()[random.nextInt(PairTrouble.values().length)];
-        List<PairTrouble> seconds = Stream.of(PairTrouble.values())
+        List<PairTrouble> next = Stream.of(PairTrouble.values())
                 .filter(trouble -> trouble.canFollow(first))
                 .toList();
         return new PairStory(
                 seed,
                 random.nextInt(2),
                 first,
-                seconds.get(random.nextInt(seconds.size())),
+                next.get(random.nextInt(next.size())),
+                SECONDS.get(random.nextInt(SECONDS.size())),
                 Ending.values()[random.nextInt(Ending.values().length)]);
     }
 
@@ -75,7 +80,7 @@ record PairStory(int seed, int neededReplicas, PairTrouble first, PairTrouble se
             });
             pair.standby.client.pause();
             boolean hasBegun = first.begin(pair) & second.begin(pair);
-            pair.pass(PairEvent.SILENCE);
+            pair.pass(seconds);
             pair.source.client.pause();
             end(pair);
             boolean hasMaster = pair.within(Pair.LIMIT_SECONDS, () -> hasOneWriter(pair));
@@ -151,6 +156,7 @@ record PairStory(int seed, int neededReplicas, PairTrouble first, PairTrouble se
 
     @Override
     public String toString() {
-        return "seed %d, min-replicas-to-write %d: %s, %s, %s".formatted(seed, neededReplicas, first, second, ending);
+        return "seed %d, min-replicas-to-write %d: %s and %s for %d s, %s"
+                .formatted(seed, neededReplicas, first, second, seconds, ending);
     }
 }

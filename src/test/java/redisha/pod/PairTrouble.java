@@ -80,8 +80,12 @@ enum PairTrouble {
         return soon(pair, () -> pair.standby.alarms("DIVERGED") > 0);
     }
 
+    /**
+     * Member 1 is the first to copy the source. In tests it also has the address of standby.host, so it would compare itself with
+     * itself after a rejected command, and get no mark.
+     */
     private static boolean standbyLosesPod(Pair pair) {
-        pair.standby.crash(List.of(pair.oneOf(Site.ALL)));
+        pair.standby.crash(List.of(1));
         return true;
     }
 
