@@ -1334,7 +1334,7 @@ spec:
             cpu: 20m
             memory: 48Mi
           limits:
-            memory: 256Mi
+            memory: 1Gi
         securityContext:
           readOnlyRootFilesystem: true
           runAsNonRoot: true
