@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 
 /**
  * The one definition of a secret: which names introduce one, and where one stands in a text. A password may have any
- * character, so the rest of its line is hidden with it, unless the syntax around it says where it ends.
+ * character, so the rest of its line is hidden with it, unless the syntax around it says where it ends and all
+ * that follows is surely harmless.
  */
 public final class Secret {
     public static final String MASK = "********";
@@ -37,6 +38,14 @@ public final class Secret {
     private static final String REFERENCE =
             "\\$\\{[^}]+}|\\$\\([^)]+\\)|\\$[A-Z_][A-Z0-9_]*+|\\{\\{.*?}}|replace-default-[\\w-]+";
 
+    /** The beginning of a reference with a default. {@code ${PW:-}}, {@code ${PW:-$OTHER}} and {@code ${PW:?why}} have none. */
+    private static final Pattern WITH_DEFAULT = Pattern.compile(String.join(
+            "|",
+            // Shells, Spring and OpenTelemetry: ${PW:-secret}, ${PW=secret}, ${cache.login:secret}, ${env:PW:-secret}
+            "\\$\\{(?:env:|file:)?+(?:\\w++-|[^}:=]*+(?:=|:(?!\\?)[-=+]?+))(?!}|\\$[A-Z_][A-Z0-9_]*+})",
+            // Go templates: {{ .login | default "secret" }}
+            "\\{\\{[^}]*\\bdefault\\h++\"[^\"]"));
+
     /** Where another program looks a secret up. */
     private static final String LOOKUP = String.join(
             "|",
@@ -48,8 +57,8 @@ public final class Secret {
             "(?:ref\\+\\w++|op)://[\\w./#?&=+-]++");
 
     private static final Pattern ANY_REFERENCE = Pattern.compile("(?:" + REFERENCE + ")(?![\\w])");
-    private static final Pattern NO_SECRET = Pattern.compile("[\\\\\"']*(?:" + REFERENCE + "|" + LOOKUP
-            + "|true|false)(?:\\\\[rn\"]|[\"'])*(?:[\\s;,)@]|(?<=[\"'])[}\\]]|$)");
+    private static final Pattern NO_SECRET = Pattern.compile("[\\\\\"']*(?!" + WITH_DEFAULT.pattern() + ")(?:"
+            + REFERENCE + "|" + LOOKUP + "|true|false)(?:\\\\[rn\"]|[\"'])*(?:[\\s;,)@]|(?<=[\"'])[}\\]]|$)");
 
     /** An option that takes one word as its password: {@code -a }, {@code --requirepass }. */
     private static final String OPTION = "(?:-a|-[\\w-]*pass(?:word)?)[ \\t]+";
@@ -73,6 +82,20 @@ public final class Secret {
     /** A word before a space, without any character that could make that space a part of it. */
     private static final Pattern PLAIN_WORD = Pattern.compile("[^\\s\"'`\\\\({]++(?=[ \\t])");
 
+    /**
+     * What may be shown after a password. A line with one password often has a second one, in a form that nothing here
+     * recognises, so this lists what is harmless.
+     */
+    private static final Pattern HARMLESS_REST = Pattern.compile("(?:"
+            + String.join(
+                    "|",
+                    "[\\s,;')}\\]]",
+                    // The address in JSON: "host": "%%host%%", "port": 6379
+                    "\"(?:host|port)\":\\h*+(?:\\d++|\"[\\w.%$-]*+\")",
+                    // The command of a probe, and the rules of a user for all keys, all channels and a category.
+                    "(?<=\\h)(?:ping|PING|[~&]\\*|[+-]@[a-z]++)")
+            + ")*+");
+
     private static final Pattern NAME = Pattern.compile("[\\w.-]++");
     private static final Pattern GAP =
             Pattern.compile("(?:(?<sign>[\\\\\"']{0,2}(?:=|:\\h*+|\\h++[=:]\\h++))|[\\\\\"']{0,2}\\h++)(?=.)");
@@ -85,9 +108,12 @@ public final class Secret {
     private static final Pattern ACL_PASSWORD =
             Pattern.compile("(?<![^\\s\"'])(?:>(?!\\s|$|&\\d|>? ?/[\\w-]+/)|#(?=\\p{XDigit}{64}))");
 
-    /** The password of {@code redis://shop:secret@cache}. Neither {@code host:8443/me@a} nor {@code git@host} has one. */
-    private static final Pattern LOGIN =
-            Pattern.compile("(://(?:[^\\s:@/]*+:(?!\\d{2,5}/)|(?!git@)(?=[^\\s:@/]++@)))(\\S+)@");
+    /**
+     * The password of {@code redis://shop:secret@cache} or {@code shop:secret@tcp(db)}. Neither {@code host:8443/me@a} nor
+     * {@code git@host} has one.
+     */
+    private static final Pattern LOGIN = Pattern.compile("(://(?:[^\\s:@/]*+:(?!\\d{2,5}/)|(?!git@)(?=[^\\s:@/]++@))"
+            + "|\\w:(?!//)(?=[^\\s\"]+@(?:tcp|unix)\\())(\\S+)@");
 
     private Secret() {}
 
@@ -127,6 +153,11 @@ public final class Secret {
     /** Whether something else fills in a part of this text. */
     public static boolean hasReference(String text) {
         return ANY_REFERENCE.matcher(text).find();
+    }
+
+    /** Whether a reference in this text has a default, which may be a password: {@code ${PW:-secret}}. */
+    public static boolean hasDefault(String text) {
+        return WITH_DEFAULT.matcher(text).find();
     }
 
     /** Whether a text only refers to a secret, as {@code $PASSWORD} and {@code ENC[login]} do, or is true or false. */
@@ -189,7 +220,7 @@ public final class Secret {
     }
 
     /**
-     * Marks the characters of one secret, or the rest of the line if its end is not certain.
+     * Marks the characters of one secret, or the rest of the line if that may have more of it or another one.
      *
      * @param introduction what stands before the secret, from the beginning of its name
      */
@@ -199,13 +230,21 @@ public final class Secret {
         }
         Matcher quoted = QUOTED.matcher(line).region(start, line.length());
         Matcher word = PLAIN_WORD.matcher(line).region(start, line.length());
-        if (QUOTED_MAY_FOLLOW.matcher(introduction).matches() && quoted.lookingAt()) {
+        if (QUOTED_MAY_FOLLOW.matcher(introduction).matches()
+                && quoted.lookingAt()
+                && isHarmlessFrom(line, quoted.end())) {
             hidden.set(start + 1, quoted.end() - 1);
-        } else if (WORD_MAY_FOLLOW.matcher(introduction).matches() && word.lookingAt()) {
+        } else if (WORD_MAY_FOLLOW.matcher(introduction).matches()
+                && word.lookingAt()
+                && isHarmlessFrom(line, word.end())) {
             hidden.set(start, word.end());
         } else {
             hidden.set(start, line.length());
         }
+    }
+
+    private static boolean isHarmlessFrom(String line, int start) {
+        return HARMLESS_REST.matcher(line).region(start, line.length()).matches();
     }
 
     private static void markInRules(String line, BitSet hidden) {

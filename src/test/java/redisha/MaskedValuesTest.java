@@ -78,6 +78,8 @@ class MaskedValuesTest {
                 "echo done >status",
                 "echo \"********\"",
                 "redis-cli --no-auth-warning -a \"$REDIS_PASSWORD\" ping",
+                "redis-cli -a \"${LOGIN:-}\" ping; redis-cli -a ${LOGIN:?is missing} ping",
+                "PASSWORD=${LOGIN:-$OTHER} ./run --password ${kubernetes.my-shop.login}",
                 "PASSWORD=$(cat /run/secret) ./run --password-file /run/password",
                 "BYPASS=1 AUTHOR=me ALLOW_EMPTY_PASSWORD=yes SECRET_NAME=login ./run",
                 "curl https://auth:8443/users/me@example.org ssh://git@example.org/a",
@@ -106,7 +108,7 @@ class MaskedValuesTest {
                 .doesNotContain("zq7x");
     }
 
-    /** Each X is a password. Where its end is not certain, the stars take the rest of the line. */
+    /** Each X is a password. The stars take the rest of the line too, unless that is surely harmless. */
     @ParameterizedTest
     @CsvSource(
             delimiterString = "=>",
@@ -114,11 +116,25 @@ class MaskedValuesTest {
             textBlock =
                     """
             [{"password": "X X", "port": 6379}]     => [{"password": "********", "port": 6379}]
-            {"token":"X\\" X","password":"X"}       => {"token":"********","password":"********"}
-            PASSWORD='X X' ./run                    => PASSWORD='********' ./run
-            redis-cli -a X ping; redis-cli -a X get => redis-cli -a ******** ping; redis-cli -a ******** get
-            redis-server --requirepass "X X" --hz 5 => redis-server --requirepass "********" --hz 5
-            user shop on >X >X ~* +@all             => user shop on >******** >******** ~* +@all
+            {"token":"X\\" X","host":"%%host%%"}    => {"token":"********","host":"%%host%%"}
+            PASSWORD='X X'                          => PASSWORD='********'
+            redis-cli -a X ping                     => redis-cli -a ******** ping
+            redis-server --requirepass "X X"        => redis-server --requirepass "********"
+            user shop on >X ~* +@all                => user shop on >******** ~* +@all
+            user shop on >X #X <X ~*                => user shop on >********
+            redis-cli -a X MIGRATE h 1 AUTH2 u X    => redis-cli -a ********
+            redis-cli -a X ping; curl -u u:X h      => redis-cli -a ********
+            PASSWORD='X X' mysql -pX                => PASSWORD=********
+            {"password": "X", "pin": "X"}           => {"password": ********
+            {"password": "X", "host": "u:X@db"}     => {"password": ********
+            {"pass": "ENC[a]", "db": "u:X@tcp(h)"}  => {"pass": "ENC[a]", "db": "u:********@tcp(h)"}
+            password: ${PW:-X}                      => password: ********
+            password: ${PW-X}                       => password: ********
+            password: ${env:PW:-X}                  => password: ********
+            password: ${cache.login:X}              => password: ********
+            password: {{ .login | default "X" }}    => password: ********
+            redis-cli -a "${PW:=X}" ping            => redis-cli -a "********" ping
+            redis://:${PW:-X}@cache                 => redis://:********@cache
             ./run redis://:X@cache,password=X@X     => ./run redis://:********
             password: X X                           => password: ********
             password: 'X'' X'                       => password: ********
@@ -127,7 +143,7 @@ class MaskedValuesTest {
             redis-cli acl setuser shop ">X X" on    => redis-cli acl setuser shop ">********
             redis-cli AUTH "X" "X"                  => redis-cli AUTH ********
             """)
-    void the_stars_take_only_the_password_and_are_found_again(String command, String shown) {
+    void the_stars_take_what_may_be_a_password_and_are_found_again(String command, String shown) {
         String values = printed(Map.of("image", "busybox", "command", List.of(command.replace("X", "zq7x"))));
 
         assertThat(container(values)).isEqualTo(named(Map.of("image", "busybox", "command", List.of(shown))));
