@@ -8,6 +8,7 @@ import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import redisha.finding.Finding;
+import redisha.finding.Secret;
 import redisha.finding.Severity;
 import redisha.values.MergedValues;
 import redisha.values.Profile;
@@ -19,9 +20,10 @@ public final class Conversion {
     private static final String CONFIG = "redis.config";
     private static final String COMMANDS = "redis.disableCommands";
 
-    /** Here {@code ${name}} may belong to a shell, to Prometheus or to the agent that reads an annotation. */
-    private static final Pattern OWN_VARIABLES =
-            Pattern.compile("extra(Init)?Containers|.*elabelings|.*nnotations\\..*");
+    /** Here {@code ${name}} belongs to a shell or to Prometheus. */
+    private static final Pattern OWN_VARIABLES = Pattern.compile("extra(Init)?Containers|.*elabelings");
+
+    private static final Pattern ANNOTATION = Pattern.compile(".*nnotations\\..*");
 
     private static final Pattern PARTS_OF_POD =
             Pattern.compile("(\\w+\\.)?extra(Volumes|VolumeMounts|(Init)?Containers)\\b.*");
@@ -154,7 +156,7 @@ public final class Conversion {
             server.read(setting);
         } else if (key.startsWith(Users.KEY)) {
             users.read(setting, key.substring(Users.KEY.length()));
-        } else if (setting.hasVariable() && !OWN_VARIABLES.matcher(key).matches()) {
+        } else if (setting.hasVariable() && !mayKeepVariable(setting, key)) {
             remarks.refuseVariable(setting);
         } else if (setting.hasTemplate() && key.matches("persistentVolume\\.\\w+")) {
             remarks.refuse(setting, "has a template of the other chart", "Write the value that it gives.");
@@ -164,6 +166,9 @@ public final class Conversion {
             server.disable(setting);
         } else {
             result.put(key, setting.value(), setting);
+            if (setting.hasVariable() && ANNOTATION.matcher(key).matches()) {
+                remarks.keepVariable(setting);
+            }
             if (PARTS_OF_POD.matcher(key).matches()
                     || FOR_OLD_CONTAINER.matcher(key).matches()
                     || key.matches("(redis\\.podAnnotations|exporter\\.extraArgs)\\..*")
@@ -173,6 +178,12 @@ public final class Conversion {
                         "Written for the old pods, so check its paths, names, ports and variables. Here the volume 'data' is at /data.");
             }
         }
+    }
+
+    /** The agent that reads an annotation may fill in its variable. A default there may be a password, so it is not copied. */
+    private static boolean mayKeepVariable(Setting setting, String key) {
+        return OWN_VARIABLES.matcher(key).matches()
+                || ANNOTATION.matcher(key).matches() && !Secret.hasDefault(setting.text());
     }
 
     private void set(Tree.Mapping values, Setting origin) {

@@ -61,7 +61,7 @@ final class Remarks {
     }
 
     List<Finding> warnings() {
-        return warnings;
+        return warnings.stream().distinct().toList();
     }
 
     void refuse(Setting about, String problem, String hint) {
@@ -75,6 +75,14 @@ final class Remarks {
                 "has a variable that still needs substitution",
                 "Substitute it first, for example with envsubst"
                         + (mayBeHelmRelease ? ", or convert the output of 'helm get values'." : "."));
+    }
+
+    void keepVariable(Setting about) {
+        add(
+                about,
+                "Its variable is copied as it is. Unless the program that reads the annotation fills it in, substitute"
+                        + " it before you install, for example with envsubst.");
+        warn(about.value().where(), about.key(), "has a variable that may still need substitution");
     }
 
     void stopOnErrors() {

@@ -184,6 +184,15 @@
     master: {podAnnotations: {check: '[{"password": "hunter2", "host": "$HOST"}]'}}
   to: {redis.podAnnotations.check: '[{"password": "********", "host": "$HOST"}]'}
   says: "master.podAnnotations.check (line 1): Stars hide a password in redis.podAnnotations.check."
+- from: |
+    master: {podAnnotations: {check: '{"password": "hunter2", "login": "app/hunter2"}'}}
+  to: {redis.podAnnotations.check: '{"password": ********'}
+  says: Stars hide a password
+- {from: 'master: {podAnnotations: {check: "password: ${PW:-hunter2}"}}', says: substitution}
+- {from: 'master: {podAnnotations: {login: "${PW:=hunter2}"}}', says: substitution}
+- from: 'master: {podAnnotations: {check: "host: ${DB_HOST}"}}'
+  to: {redis.podAnnotations.check: 'host: ${DB_HOST}'}
+  says: "master.podAnnotations.check (line 1): Its variable is copied as it is."
 - from: 'master: {podAnnotations: {ad.datadoghq.com/metrics.logs: "[]"}}'
   to: {}
   says: Written for the old pods
