@@ -24,6 +24,7 @@ import redisha.redis.RedisConf;
 /** Requests and limits for the containers that a quota or a LimitRange refuses, and lower limits where a quota has no room. */
 record AcceptedAmounts(ReleaseInCluster trial, ReleaseValues values) {
     private static final String REDIS = "redis";
+    private static final String PROXY = "haproxy";
 
     /** The search for a lower limit begins here, however large the present one is. */
     private static final long MOST_MILLICORES = 64_000;
@@ -38,8 +39,8 @@ record AcceptedAmounts(ReleaseInCluster trial, ReleaseValues values) {
             new Usual("splitBrainDetection", amounts(10, 32), amounts(500, 64)),
             "redis-exporter",
             new Usual("exporter", amounts(10, 32), amounts(200, 64)),
-            "haproxy",
-            new Usual("haproxy", amounts(20, 48), amounts(1000, 256)));
+            PROXY,
+            new Usual(PROXY, amounts(20, 48), amounts(1000, 256)));
 
     private static final Usual BACKUP = new Usual("backup", amounts(20, 64), amounts(500, 256));
     private static final Usual TEST = new Usual("haproxy.tests", amounts(10, 32), amounts(200, 64));
@@ -77,7 +78,7 @@ record AcceptedAmounts(ReleaseInCluster trial, ReleaseValues values) {
             if (millicores != NONE.millicores) {
                 String cpu = Resources.written(Resources.CPU, millicores) + " of CPU";
                 costs.add(
-                        keys.contains(REDIS) || keys.contains("haproxy")
+                        keys.contains(REDIS) || keys.contains(PROXY)
                                 ? "Redis and HAProxy may each use at most " + cpu + ", which limits their throughput"
                                 : "these containers take longer with a lower limit of CPU");
             }
@@ -168,8 +169,15 @@ record AcceptedAmounts(ReleaseInCluster trial, ReleaseValues values) {
                 }
                 costs.add("Redis may use only " + Resources.written(Resources.MEMORY, limit)
                         + " of memory; write twice the size of your data as its limit");
+                if (hasPercent() && limit < presentLimit()) {
+                    costs.add(new SmallerMemory(trial, values).costForRedis(presentLimit(), limit));
+                }
             }
         }
+        Optional.ofNullable(changed.get(PROXY))
+                .map(amounts -> amounts.limits().of(Resources.MEMORY))
+                .filter(this::lowersLimitOfProxies)
+                .ifPresent(lower -> costs.add(SmallerMemory.costForProxies(lower)));
         boolean lowered = !ceiling.equals(Ceiling.NONE);
         costs.addAll(ceiling.costs(changed.keySet()));
         String words = costs.isEmpty() ? Change.NOTHING : String.join("; ", costs);
@@ -261,8 +269,18 @@ record AcceptedAmounts(ReleaseInCluster trial, ReleaseValues values) {
         return containers().filter(container -> container.name().equals(REDIS));
     }
 
+    private boolean lowersLimitOfProxies(long limit) {
+        return limit != 0 && limit < presentLimit(PROXY);
+    }
+
     private long presentLimit() {
-        return redis().mapToLong(container -> container.limits().of(Resources.MEMORY))
+        return presentLimit(REDIS);
+    }
+
+    private long presentLimit(String name) {
+        return containers()
+                .filter(container -> container.name().equals(name))
+                .mapToLong(container -> container.limits().of(Resources.MEMORY))
                 .findFirst()
                 .orElse(0);
     }

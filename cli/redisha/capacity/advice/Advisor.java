@@ -52,12 +52,15 @@ public record Advisor(ReleaseInCluster trial, Capacity now) {
                 .noneMatch(other -> other.isOfValues()
                         && other.weight() <= change.weight()
                         && BEST_FIRST.compare(other, change) <= 0));
+        Optional<String> purpose = !all.isEmpty() && isMet(now, new Goal(withRollout, false))
+                ? Optional.of(onlyForJobs())
+                : Optional.empty();
         Set<String> offered = new HashSet<>();
         return Stream.concat(some, all.stream())
                 .filter(change -> offered.add(change.text()))
                 .sorted(BEST_FIRST)
                 .limit(MOST)
-                .map(this::advice)
+                .map(change -> advice(change, purpose))
                 .toList();
     }
 
@@ -173,14 +176,32 @@ public record Advisor(ReleaseInCluster trial, Capacity now) {
                         other.least(change -> isMet(first.and(change), goal)).map(first::and));
     }
 
-    private Advice advice(Change change) {
+    /** For a release that needs no change itself: the jobs that do. */
+    private String onlyForJobs() {
+        Set<String> refused = now.install().refusedJobs().stream()
+                .map(Install.RefusedJob::workload)
+                .collect(Collectors.toSet());
+        List<String> names = trial.release().jobs().stream()
+                .filter(job -> refused.contains(job.workload()))
+                .map(job -> job.isTest() ? "'helm test'" : job.workload())
+                .distinct()
+                .toList();
+        return "only " + String.join(" and ", names) + (names.size() == 1 ? " needs" : " need") + " this change";
+    }
+
+    private Advice advice(Change change, Optional<String> purpose) {
         Capacity then = trial.after(change, true).orElseThrow();
+        Rollout rollout = then.rollout();
+        Optional<String> gap =
+                OnlyProxy.cost(trial.release(), trial.with(change).orElseThrow().release(), rollout);
+        Optional<String> own =
+                Optional.of(change.costs()).filter(costs -> gap.isEmpty() || !costs.equals(Change.NOTHING));
         return new Advice(
                 change.text(),
-                change.costs(),
+                Stream.of(purpose, own, gap).flatMap(Optional::stream).collect(Collectors.joining("; ")),
                 change.givesUpFailoverOrData(),
                 then.install().verdict(),
-                then.rollout().verdict(),
+                rollout.verdict(),
                 then.survival().verdict(),
                 trial.afterwards(change));
     }

@@ -58,6 +58,8 @@ record Change(List<String> settings, List<Node> nodes, List<Action> actions, Str
         LIMITS,
         /** Fewer resources are reserved for a container. */
         REQUESTS,
+        /** A release that has no data yet can hold less. */
+        ROOM_FOR_DATA,
         /** Pods share a zone. */
         ZONES,
         /** Proxies share a node. */
@@ -71,6 +73,8 @@ record Change(List<String> settings, List<Node> nodes, List<Action> actions, Str
         /** All pods share nodes, and there are fewer proxies. */
         SMALL_CLUSTER,
         REDIS_PODS,
+        /** Redis has less memory than its data may need. */
+        STORED_DATA,
         /** The data is deleted with its pod. */
         VOLUMES;
 

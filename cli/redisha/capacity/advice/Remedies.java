@@ -31,7 +31,10 @@ record Remedies(ReleaseInCluster trial) {
             case RUNTIME_CLASS, RUNTIME_CONFLICT ->
                 without("the pods run in the default runtime of their node", "runtimeClassName");
             case QUOTA_NEEDS_AMOUNTS, REQUEST_ABOVE_LIMIT, LIMIT_RANGE -> amounts();
-            case QUOTA_EXCEEDED -> Stream.concat(amounts(), new LargerQuotas(trial).steps());
+            case QUOTA_EXCEEDED ->
+                Stream.of(amounts(), smallerMemory(), new LargerQuotas(trial).steps())
+                        .flatMap(steps -> steps);
+            case RESOURCES -> smallerMemory();
             case VOLUME_ELSEWHERE, VOLUME_ZONE -> new StrandedVolumes(trial).all();
             case CLAIM_UNBOUND, NO_VOLUME, NO_STORAGE ->
                 trial.isInstalled() || trial.values().isEmpty() ? defaultClass() : otherVolumes();
@@ -45,6 +48,10 @@ record Remedies(ReleaseInCluster trial) {
 
     private Stream<Steps> amounts() {
         return trial.values().stream().flatMap(values -> new AcceptedAmounts(trial, values).all());
+    }
+
+    private Stream<Steps> smallerMemory() {
+        return trial.values().stream().flatMap(values -> new SmallerMemory(trial, values).all());
     }
 
     private Stream<Steps> withoutAffinity(String kind) {

@@ -31,6 +31,11 @@ final class SmallerRequests {
         return Unit.CPU.below(millicores);
     }
 
+    /** The largest round amount of memory below another, in bytes. */
+    static long memoryBelow(long bytes) {
+        return Unit.MEMORY.below(bytes >> 20) << 20;
+    }
+
     /** Every round amount below the present one. */
     private static List<Change> each(Asked asked) {
         List<Change> steps = new ArrayList<>();

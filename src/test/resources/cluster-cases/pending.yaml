@@ -97,6 +97,12 @@ QUOTA_EXCEEDED:
     first: --set haproxy.replicas=2
     second: kubectl patch resourcequota q -n default -p '{"spec":{"hard":{"pods":"7"}}}'
     step: kubectl edit resourcequota -n default
+  # Less memory for HAProxy is enough, and so is less for Redis.
+  - objects: [{kind: ResourceQuota, metadata: {name: q}, spec: {hard: {limits.memory: 8Gi}}}]
+    set: redis.containerMemory=2Gi
+    first: --set haproxy.resources.limits.memory=448Mi
+    second: --set redis.containerMemory=1280Mi
+    step: kubectl edit resourcequota -n default
 POD_SECURITY:
   - objects: [{kind: Namespace, metadata: {name: default, labels: {pod-security.kubernetes.io/enforce: baseline}}}]
     pod: {hostPID: true}
