@@ -3,7 +3,7 @@
 # Redis counts outside replicas for min-replicas-to-write, which is 'usual' in the release. It prints:
 #   add N          raise that setting by N, so that outside replicas do not stand in for members that are out of sync
 #   close ID       disconnect an outside replica
-#   doubt OFFSET   this master refuses writes and has a standby. If no majority names it, ask again with that offset as 'goal'.
+#   doubt OFFSET   this master lacks its members and has a standby. If no majority names it, ask again with that offset as 'goal'.
 # [1] marks a rule that serves invariant 1 of docs/internals/guard.md: one writer.
 NR == FNR { is_member[$2] = 1; next }
 { sub(/\r$/, ""); setting[last] = $0; last = $0 }
@@ -22,14 +22,16 @@ END {
     # Only the gate tells the connection of a member from the others.
     if (gated + 0 < connected + 0) exit
     good = info["min_slaves_good_slaves"]
-    # A master is stalled if it refuses writes for lack of replicas. A block does not count, and neither does a raise that is still to come.
+    # A master is stalled if it refuses writes for lack of replicas. A block does not count.
     is_stalled = is_master && needs + 0 == usual + extra && good != "" && good - needs < 0
+    # [1] A raise that is still missing at the look with a goal has failed. Only a disconnection then stops the writes.
+    is_deserted = is_stalled || (extra && needs + 0 == usual + 0)
     if (goal != "") {
-        # The proxies of this master let nobody in again, so no replica is disconnected while one still lacks a write.
-        if (is_stalled && !behind) close_all("replconf")
+        # The proxies of this master let nobody in again, so it waits until its replicas have the goal.
+        if (is_deserted && !behind) close_all("replconf")
         exit
     }
-    if (is_stalled && has_standby) print "doubt", info["master_repl_offset"]
+    if (is_deserted && has_standby) print "doubt", info["master_repl_offset"]
     # Redis has one process for all full syncs. An outside replica gives it up only if writes wait, or if no other member has the data.
     is_urgent = is_paused || (members_sync && (lacks_members || (is_master && !in_sync)))
     if (is_urgent && outsiders_sync) close_all("psync")
@@ -54,7 +56,8 @@ function count_replica(    text, f, is_standby, awaits_dump, lag, confirms) {
     } else {
         confirms = f["offset"] + 0 > 0
         has_standby += is_standby && confirms
-        behind += confirms && f["offset"] - goal < 0
+        # Another outside replica that has fallen silent may be gone, and must not hold up the promotion of the standby.
+        behind += confirms && f["offset"] - goal < 0 && (is_standby || is_online_within(text, higher(lag, HEALTHY_LAG)))
         outsiders_sync += awaits_dump
         # Redis counts a replica whose lag is at most min-replicas-max-lag, and none if that is 0.
         counted += lag && is_online_within(text, lag + 1)

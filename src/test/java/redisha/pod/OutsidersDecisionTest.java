@@ -28,6 +28,8 @@ class OutsidersDecisionTest {
             entry("loading", "ip=port=99999,port=0,state=online,offset=0,lag=0 cmd=psync user=default"),
             entry("slow", "ip=port=99999,port=0,state=wait_bgsave,offset=0,lag=0 cmd=psync user=default"),
             entry("plain", "ip=x,port=0,state=online,offset=90,lag=1 cmd=replconf user=default"),
+            entry("dead", "ip=x,port=0,state=online,offset=90,lag=40 cmd=replconf user=default"),
+            entry("silent", "ip=port=99999,port=0,state=online,offset=90,lag=40 cmd=replconf user=default"),
             entry("backup", "ip=x,port=0,state=wait_bgsave,offset=0,lag=0 cmd=sync user=default"));
 
     @TempDir
@@ -38,8 +40,8 @@ class OutsidersDecisionTest {
             delimiter = '|',
             textBlock =
                     """
-                    3 | 1    | 1 | fading standby         | add 1
-                    3 | 1    | 1 | cut-off standby        | add 1
+                    3 | 1    | 1 | fading standby         | add 1, doubt 900
+                    3 | 1    | 1 | cut-off standby        | add 1, doubt 900
                     3 | 2    | 1 | cut-off standby        | add 1, doubt 900
                     3 | 2    | 1 | fading standby         | add 1
                     3 | 3    | 3 | standby                | add 0, doubt 900
@@ -76,6 +78,10 @@ class OutsidersDecisionTest {
                     2 | cut-off standby | close standby
                     2 | standby slow    | close standby
                     3 | standby loading | close standby
+                    2 | standby dead    | close dead, close standby
+                    1 | standby         | close standby
+                    1 | behind          | ''
+                    2 | standby silent  | ''
                     2 | behind          | ''
                     3 | standby behind  | ''
                     3 | standby plain   | ''
@@ -85,7 +91,7 @@ class OutsidersDecisionTest {
                     """)
     void a_deserted_master_disconnects_a_standby_only_when_that_has_its_writes(
             int needs, String replicas, String actions) throws IOException {
-        assertThat(decide(3, needs, 1, "800", replicas)).isEqualTo(actions);
+        assertThat(decide(3, needs, 1, "800", replicas).split(", ")).containsExactlyInAnyOrder(actions.split(", "));
     }
 
     private String decide(int members, int needs, int usual, String goal, String replicas) throws IOException {
