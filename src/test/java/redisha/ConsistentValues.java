@@ -136,6 +136,9 @@ final class ConsistentValues {
                 replaceText(path, "1e3");
             }
         }
+        if (get("ignoreChecks") instanceof Map<?, ?> reasons) {
+            reasons.values().removeIf(reason -> String.valueOf(reason).isBlank());
+        }
         oneLine("redisPassword");
         oneLine("sentinel.password");
         if (on("haproxy.tls.enabled")) {
