@@ -24,12 +24,14 @@ END {
     good = info["min_slaves_good_slaves"]
 
     is_stalled = is_master && needs + 0 == usual + extra && good != "" && good - needs < 0
+
+    is_deserted = is_stalled || (extra && needs + 0 == usual + 0)
     if (goal != "") {
 
-        if (is_stalled && !behind) close_all("replconf")
+        if (is_deserted && !behind) close_all("replconf")
         exit
     }
-    if (is_stalled && has_standby) print "doubt", info["master_repl_offset"]
+    if (is_deserted && has_standby) print "doubt", info["master_repl_offset"]
 
     is_urgent = is_paused || (members_sync && (lacks_members || (is_master && !in_sync)))
     if (is_urgent && outsiders_sync) close_all("psync")
@@ -54,7 +56,8 @@ function count_replica(    text, f, is_standby, awaits_dump, lag, confirms) {
     } else {
         confirms = f["offset"] + 0 > 0
         has_standby += is_standby && confirms
-        behind += confirms && f["offset"] - goal < 0
+
+        behind += confirms && f["offset"] - goal < 0 && (is_standby || is_online_within(text, higher(lag, HEALTHY_LAG)))
         outsiders_sync += awaits_dump
 
         counted += lag && is_online_within(text, lag + 1)

@@ -95,7 +95,7 @@ class InstallValuesTest {
             redis: {config: {dir: /tmp}}                  | redis.config.dir
             redis: {config: {hz: "1\\nport 1"}}           | redis.config.hz: holds a line break
             redisPassword: x                              | Set auth to true, or remove this key
-            tls: {secretName: x}                          | Set redis.tlsPort, or remove this key
+            tls: {secretName: x}                          | Set tls.enabled to true, or remove this key
             redis: {config: {replicaof: old 6379}}        | join.host starts a release
             redis: {config: {requirepass: x}}             | the rest of the release does not know
             image: {tag: 5.0.6-alpine}                    | need Redis 6.2
