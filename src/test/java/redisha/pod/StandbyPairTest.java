@@ -138,6 +138,8 @@ class StandbyPairTest {
         east.restart();
         east.set("second");
         west.awaitCopy("second");
+        // A crash in the middle of a round is the gap that docs/internals/standby.md describes. A calm guard is in no round.
+        west.awaitLine("conf/side-note", "calm=yes");
 
         east.crash();
         List.of(0, 1, 2).forEach(east.members()::emptyDisk);
