@@ -13,6 +13,7 @@ import redisha.Await;
 
 /** A scheduled backup succeeds only with a sound and current dump, and deletes older backups only then. */
 @Tag("servers")
+@Judges({"backup/backup.sh", "backup/store.sh"})
 class BackupChecksTest extends ScriptChecks {
     private static final String OLDEST = "20200101T000000Z_prod_cache.rdb";
     private static final String OLDER = "20200102T000000Z_prod_cache.rdb";

@@ -14,6 +14,7 @@ import redisha.render.ConfigFiles;
 
 /** The values {@code restore} fetch a dump only into an empty volume, and a failure never passes for a backup without keys. */
 @Tag("servers")
+@Judges({"backup/restore.sh", "backup/store.sh"})
 class FetchChecksTest extends ScriptChecks {
     private String kind;
     private Path bucket;

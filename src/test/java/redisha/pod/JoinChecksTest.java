@@ -12,6 +12,7 @@ import redisha.Await;
 
 /** A member takes over from the old server only with its last write, and until then the old server serves the clients. */
 @Tag("servers")
+@Judges("join/join.sh")
 class JoinChecksTest extends ScriptChecks {
     private static final String REFUSES = "NOREPLICAS Not enough good replicas to write.";
     private static final String ROUND = "SEEN=$(survey_own); if join_step; then echo copies; else echo own data; fi";

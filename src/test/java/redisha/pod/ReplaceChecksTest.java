@@ -15,6 +15,7 @@ import redisha.Await;
 
 /** {@code redisha restore} replaces the data only when it has saved it, and brings it back when the dump does not load. */
 @Tag("servers")
+@Judges({"backup/replace.sh", "backup/replace_request.sh"})
 class ReplaceChecksTest extends ScriptChecks {
     private static final String KEPT = "before-1.rdb";
     private static final String END = "\377" + "\0".repeat(8);

@@ -14,10 +14,11 @@ import org.junit.jupiter.api.io.TempDir;
 import redisha.Await;
 import redisha.FreePorts;
 import redisha.Programs;
+import redisha.render.ConfigFiles;
 
 /**
  * What the tests of single scripts share: a release in which nothing runs but what a test starts, and a Redis outside it.
- * {@link DisabledChecksTest} calls their methods itself, so those have no parameters.
+ * {@link DisabledChecksTest} calls their methods itself, several at a time, so those have no parameters and share nothing.
  */
 abstract class ScriptChecks {
     static final String OUTSIDE = "127.0.0.20";
@@ -42,11 +43,23 @@ abstract class ScriptChecks {
                         .with("{replicas: " + replicas + ", haproxy: {enabled: false}}")
                         .with(values),
                 Shell.BUSYBOX);
+        installChanges(members);
         for (int index : members.release().indexes()) {
-            for (String path : changed.keySet()) {
-                install(index, path, script(path));
-            }
             before(index, "sleep", "case $1 in *.*) ;; *) exit 0 ;; esac");
+        }
+    }
+
+    /** A test that makes a release itself, or gives it other files, calls this before it runs a script there. */
+    void installChanges(Members release) throws IOException {
+        for (int index : release.release().indexes()) {
+            for (String path : changed.keySet()) {
+                for (String mount : List.of("readonly-config", "health")) {
+                    Path file = release.home(index).resolve(mount).resolve(ConfigFiles.keyOf(path));
+                    if (Files.exists(file)) {
+                        Members.executable(file, release.local(index, script(path)));
+                    }
+                }
+            }
         }
     }
 
