@@ -129,9 +129,7 @@ class DisabledChecksTest {
         List<Method> tests = new ArrayList<>();
         for (Class<?> type :
                 findAllClassesInPackage("redisha.pod", each -> each.isAnnotationPresent(Judges.class), name -> true)) {
-            List<String> paths = Stream.of(type.getAnnotation(Judges.class).value())
-                    .filter(path -> isChosen("scripts", path))
-                    .toList();
+            List<String> paths = judgedBy(type);
             for (String path : paths) {
                 scripts.put(path, Files.readString(Path.of("templates/scripts", path)));
                 commands.put(path, ScriptCommand.in(scripts.get(path)));
@@ -145,6 +143,13 @@ class DisabledChecksTest {
         }
         assertThat(tests).as("the tests that judge the chosen scripts").isNotEmpty();
         return tests;
+    }
+
+    /** A test judges no other script that it reaches, so a verdict is the same whichever scripts are chosen. */
+    private static List<String> judgedBy(Class<?> type) {
+        return Stream.of(type.getAnnotation(Judges.class).value())
+                .filter(path -> isChosen("scripts", path))
+                .toList();
     }
 
     private static String nameOf(Method test) {
@@ -207,8 +212,9 @@ class DisabledChecksTest {
     private Run trace(Method test) throws IOException, InterruptedException {
         Path trace = Files.createTempFile(folder, "trace", "");
         Map<String, String> traced = new HashMap<>();
-        scripts.forEach(
-                (path, text) -> traced.put(path, ScriptCommand.traced(text, commands.get(path), path, "" + trace)));
+        for (String path : judgedBy(test.getDeclaringClass())) {
+            traced.put(path, ScriptCommand.traced(scripts.get(path), commands.get(path), path, "" + trace));
+        }
         try (Trial trial = new Trial(folder, test, traced)) {
             Optional<Throwable> failure = trial.failureWithin(LONGEST_TEST);
             failure.ifPresent(cause -> complain("fails without a change: " + nameOf(test) + ": " + cause));
