@@ -95,7 +95,7 @@ count_as_failover() {
 
 # give_up KEPT WHY: while the data is still in its place.
 give_up() {
-    rm -f /data/restore/*.new
+    rm -f $ROLLBACK /data/restore/*.new
     # After a failed save Redis refuses writes until one succeeds.
     if [ "$(info_field rdb_last_bgsave_status)" = err ]; then redis_at localhost bgsave; fi
     resume_writes
