@@ -41,6 +41,17 @@ class InstallTest {
                     a zone=1; b zone=2; class s | set r replicas(2) claims(s) away(app=r, zone) | FITS | 2/2/2/0 | a: r-0, b: r-1
                     a; b; class s static; volume v class=s on(host In a); volume w class=s on(host In a) size=2Gi | set r replicas(2) claims(s) away(app=r, host) | DOES_NOT_FIT | 2/2/1/0 | a: r-0
                     a; pod r-0@a app=r cpu=4; pod o@a cpu=1 | set r replicas(1) cpu=3 | FITS | 1/1/1/0 | a: r-0
+                    a; b cpu=2 memory=8Gi | set r replicas(2) cpu=100m memory=400Mi; {apiVersion: v1, kind: Service, metadata: {name: s}, spec: {selector: {app: r}}}; {apiVersion: v1, kind: Service, metadata: {name: s}, spec: {selector: {app: other}}} | FITS | 2/2/2/2 | a: r-0, b: r-1
+                    a; b; pod o@b cpu=1 memory=4Gi | deploy p replicas(2) | FITS | 2/2/2/2 | a: p-0, b: p-1
+                    a; b; pod o@b cpu=1 memory=4Gi; pod q@a app=q pod-template-hash=running | deploy p replicas(1) | FITS | 1/2/1/2 | a: p-0
+                    a; b; pod o@b cpu=1 memory=4Gi | set r replicas(2); {apiVersion: v1, kind: Service, metadata: {name: s}, spec: {selector: {statefulset.kubernetes.io/pod-name: r-1}}} | FITS | 2/2/2/2 | a: r-0 r-1
+                    a zone=1; b | set r replicas(1) spread(app=r, zone) | FITS | 1/1/1/1 | a: r-0
+                    a zone=1; b | set r replicas(1) near(app=r, zone) | FITS | 1/1/1/1 | a: r-0
+                    a; b; pod r-0@a app=r; pod r-7@b app=r | set r replicas(2) select(host=a) | FITS | 2/1/2/1 | a: r-0 r-1
+                    a | set r replicas(2) spec(hostNetwork: true, containers: [{ports: [{containerPort: 6379}]}]) | DOES_NOT_FIT | 2/1/1/0 | a: r-0
+                    a | set r replicas(2) spec(containers: [{ports: [{containerPort: 6379}]}]) | FITS | 2/1/2/1 | a: r-0 r-1
+                    a; pod o@a cpu=5 | set r replicas(1) cpu=0 | FITS | 1/1/1/1 | a: r-0
+                    a; pod o@a app=x | set r replicas(1) away(app=x, host, namespaceSelector=kubernetes.io/metadata.name=default) | DOES_NOT_FIT | 1/1/0/0 |
                     """)
     void a_release_is_placed_pod_by_pod(String cluster, String release, Fit verdict, String numbers, String picture) {
         Capacity capacity = capacity(cluster, release);

@@ -36,6 +36,13 @@ class SurvivalTest {
                     a region=1; b region=1; c region=2 | set r replicas(3) sentinel away(app=r, host) | PLACE_LOST topology.kubernetes.io/region=1
                     a; b; c | set r replicas(3) sentinel away(app=r, host); budget r maxUnavailable(0) | NODE_DRAINED a, NODE_DRAINED b, NODE_DRAINED c
                     a; b; c | set r replicas(3) sentinel away(app=r, host); budget r maxUnavailable(1) |
+                    a; b; c; pod o@b cpu=3 memory=12Gi; pod p@c cpu=3 memory=12Gi | set r replicas(3) sentinel prefersAway(100, app=r, host) |
+                    a x=1; b; c | set r replicas(3) sentinel prefersNode(100, x Exists) | NODE_LOST a, NODE_DRAINED a
+                    a; b; c | set r replicas(5) sentinel |
+                    a; b | set r replicas(5) sentinel | NODE_LOST a, NODE_DRAINED a
+                    a; b | set r replicas(4) sentinel | NODE_LOST a, NODE_DRAINED a, NODE_LOST b, NODE_DRAINED b
+                    a; b | daemon p haproxy |
+                    a x=1; b | daemon p haproxy select(x=1) | NODE_LOST a
                     """)
     void a_majority_and_a_proxy_must_be_left(String cluster, String release, String fatal) {
         Survival survival = capacity(cluster, release).survival();

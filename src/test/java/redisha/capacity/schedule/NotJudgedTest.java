@@ -49,6 +49,20 @@ class NotJudgedTest {
             containers: [{resources: {limits: {cpu: '${CPU}'}}}] | a placeholder stands in spec.template.spec.containers[0].resources.limits.cpu,
             nodeSelector: {pool: '${POOL}'} | a placeholder stands in spec.template.spec.nodeSelector.pool,
             containers: [{image: '${IMAGE}', args: [$HOME]}] |
+            volumes: [{name: v, awsElasticBlockStore: {}}] | the awsElasticBlockStore volume 'v'
+            volumes: [{name: v, gcePersistentDisk: {}}] | the gcePersistentDisk volume 'v'
+            volumes: [{name: v, azureDisk: {}}] | the azureDisk volume 'v'
+            volumes: [{name: v, cinder: {}}] | the cinder volume 'v'
+            volumes: [{name: v, vsphereVolume: {}}] | the vsphereVolume volume 'v'
+            volumes: [{name: v, portworxVolume: {}}] | the portworxVolume volume 'v'
+            volumes: [{name: v, rbd: {}}] | the rbd volume 'v'
+            tolerations: [{key: k, operator: Lt, value: '1'}] | Gt or Lt
+            os: {name: linux} |
+            nodeName: '${NODE}' | a placeholder stands in spec.template.spec.nodeName,
+            affinity: '${AFFINITY}' | a placeholder stands in spec.template.spec.affinity,
+            tolerations: '${TOLERATIONS}' | a placeholder stands in spec.template.spec.tolerations,
+            topologySpreadConstraints: '${SPREAD}' | a placeholder stands in spec.template.spec.topologySpreadConstraints,
+            containers: [{ports: [{hostPort: '${PORT}'}]}] | a placeholder stands in spec.template.spec.containers[0].ports[0].hostPort,
             """)
     void a_field_of_the_pod_that_is_not_modelled_is_named(String spec, String note) {
         assertNote(notes("", deployment(spec), false), note);
@@ -69,6 +83,11 @@ class NotJudgedTest {
             labels: {pod-security.kubernetes.io/enforce: baseline} | |
             labels: {pod-security.kubernetes.io/enforce: baseline} | hostPID: true |
             labels: {pod-security.kubernetes.io/enforce: baseline}, annotations: {openshift.io/sa.scc.uid-range: 1/9} | hostPID: true | enforces baseline
+            annotations: {openshift.io/node-selector: pool=a} | | OriginPodNodeEnvironment
+            annotations: {scheduler.alpha.kubernetes.io/defaultTolerations: '[]'} | | PodTolerationRestriction
+            labels: {istio.io/rev: stable} | | istio.io/rev
+            annotations: {dapr.io/enabled: 'true'} | | dapr.io/enabled
+            annotations: {dapr.io/enabled: 'false'} | |
             """)
     void what_the_namespace_asks_for_is_named(String metadata, String spec, String note) {
         String namespace = "{apiVersion: v1, kind: Namespace, metadata: {name: default, " + metadata + "}}";
@@ -160,9 +179,38 @@ class NotJudgedTest {
             apiVersion: apps/v1, kind: Deployment, spec: {replicas: '${N}'} | Deployment/default/x: a placeholder stands in spec.replicas,
             apiVersion: v1, kind: PersistentVolumeClaim, spec: {resources: {requests: {storage: '${N}'}}} | a placeholder stands in spec.resources.requests.storage,
             apiVersion: policy/v1, kind: PodDisruptionBudget, spec: {minAvailable: '${N}'} | a placeholder stands in spec.minAvailable,
+            apiVersion: v1, kind: ResourceQuota | in the cluster already
+            apiVersion: v1, kind: PersistentVolume | in the cluster already
+            apiVersion: storage.k8s.io/v1, kind: StorageClass | in the cluster already
+            apiVersion: autoscaling.k8s.io/v1, kind: VerticalPodAutoscaler, spec: {updatePolicy: {updateMode: 'Off'}} |
+            apiVersion: apps/v1, kind: Deployment, spec: {strategy: '${S}'} | a placeholder stands in spec.strategy,
+            apiVersion: apps/v1, kind: StatefulSet, spec: {updateStrategy: '${S}'} | a placeholder stands in spec.updateStrategy,
+            apiVersion: policy/v1, kind: PodDisruptionBudget, spec: {maxUnavailable: '${N}'} | a placeholder stands in spec.maxUnavailable,
+            apiVersion: apps/v1, kind: Deployment, spec: {template: {metadata: {labels: {sidecar.istio.io/inject: 'true'}}}} | sidecar.istio.io/inject
+            apiVersion: apps/v1, kind: Deployment, spec: {template: {metadata: {annotations: {linkerd.io/inject: enabled}}}} | linkerd.io/inject
             """)
     void an_object_whose_pods_are_not_counted_is_named(String object, String note) {
         assertNote(notes("", deployment(null) + "; {metadata: {name: x}, " + object + "}", false), note);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "services, v1, Service",
+        "configmaps, v1, ConfigMap",
+        "count/secrets, v1, Secret",
+        "persistentvolumeclaims, v1, PersistentVolumeClaim",
+        "count/serviceaccounts, v1, ServiceAccount",
+        "count/statefulsets.apps, apps/v1, StatefulSet",
+        "count/daemonsets.apps, apps/v1, DaemonSet"
+    })
+    void a_quota_without_room_for_an_object_is_named(String name, String apiVersion, String kind) {
+        String quota =
+                "{apiVersion: v1, kind: ResourceQuota, metadata: {name: q, namespace: %s}, spec: {hard: {%s: 0}}}";
+        String manifests =
+                deployment(null) + "; {apiVersion: %s, kind: %s, metadata: {name: x}}".formatted(apiVersion, kind);
+
+        assertNote(notes(quota.formatted("default", name), manifests, false), "0 more " + name);
+        assertNote(notes(quota.formatted("other", name), manifests, false), null);
     }
 
     @Test

@@ -10,11 +10,12 @@ import java.util.stream.Stream;
 import redisha.finding.Position;
 import redisha.manifest.Manifest;
 import redisha.yaml.Tree;
+import redisha.yaml.YamlReader;
 
 /**
  * Objects of a cluster in a few words, set apart by semicolons: {@code a zone=z1 cpu=2 taint(k=v:NoSchedule)} is a node, and
  * so are {@code pod}, {@code volume}, {@code claim}, {@code class}, {@code namespace} {@code quota} and {@code limits} with a
- * word in front. They become objects of the API and are read as such.
+ * word in front. They become objects of the API and are read as such. Any other object is written as YAML in braces.
  */
 public final class Notation {
     private final ClusterObjects objects = new ClusterObjects();
@@ -51,7 +52,17 @@ public final class Notation {
         return new Manifest("table", (Tree.Mapping) Tree.of(object, Position.of("table")));
     }
 
+    /** An object that is written as YAML. */
+    static Manifest written(String yaml) {
+        return new Manifest(
+                "table", (Tree.Mapping) YamlReader.read("table", yaml).get(0));
+    }
+
     private void add(String text) {
+        if (text.startsWith("{")) {
+            objects.add(written(text));
+            return;
+        }
         Words words = new Words(text);
         String first = words.first();
         switch (first) {
@@ -149,6 +160,7 @@ public final class Notation {
                         : words.has("local") ? "rancher.io/local-path" : "ebs.csi.aws.com",
                 "volumeBindingMode",
                 words.has("waits") ? "WaitForFirstConsumer" : "Immediate"));
+        words.calls("by").forEach(provisioner -> object.put("provisioner", provisioner));
         List<Map<String, Object>> allowed = words.calls("only").stream()
                 .map(pair -> {
                     String[] parts = pair.split("=", 2);

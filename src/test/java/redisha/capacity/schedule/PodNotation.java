@@ -5,14 +5,17 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * A pod in a few words. {@code select(disk=ssd)} is its node selector, {@code node(disk In ssd nvme)} a term of its node
  * affinity, {@code away(app=x, host)} its anti-affinity and {@code near(app=x, zone)} its affinity, {@code spread(app=x,
  * zone, maxSkew=2)} a constraint; {@code init}, {@code sidecar} and {@code container} hold more containers' amounts.
+ * {@code prefersNode}, {@code prefersAway} and {@code prefersNear} begin with a weight. {@code spec(hostPID: true)} is any other field.
  */
 final class PodNotation {
     private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
+    private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
 
     private PodNotation() {}
 
@@ -57,6 +60,10 @@ final class PodNotation {
                 words.calls("claim").stream()
                         .map(claim -> Map.of("name", claim, "persistentVolumeClaim", Map.of("claimName", claim)))
                         .toList());
+        words.calls("spec").forEach(yaml -> Notation.written("{" + yaml + "}")
+                .root()
+                .entries()
+                .forEach((key, value) -> spec.put(key, value.plain())));
         return spec;
     }
 
@@ -126,41 +133,50 @@ final class PodNotation {
     }
 
     private static Map<String, Object> affinity(Words words) {
-        Map<String, Object> affinity = new LinkedHashMap<>();
+        Map<String, Object> ofNodes = new LinkedHashMap<>();
         List<String> nodes = words.calls("node");
         if (!nodes.isEmpty()) {
-            affinity.put("nodeAffinity", Map.of(REQUIRED, terms(nodes.toArray(new String[0]))));
+            ofNodes.put(REQUIRED, terms(nodes.toArray(new String[0])));
         }
-        affinity.put("podAffinity", Map.of(REQUIRED, terms(words, "near")));
-        affinity.put("podAntiAffinity", Map.of(REQUIRED, terms(words, "away")));
-        return affinity;
+        ofNodes.put(PREFERRED, preferences(words.calls("prefersNode"), "preference", PodNotation::nodeTerm));
+        return Map.of(
+                "nodeAffinity", ofNodes,
+                "podAffinity", ofPods(words, "near", "prefersNear"),
+                "podAntiAffinity", ofPods(words, "away", "prefersAway"));
+    }
+
+    private static Map<String, Object> ofPods(Words words, String required, String preferred) {
+        return Map.of(
+                REQUIRED, words.calls(required).stream().map(PodNotation::term).toList(),
+                PREFERRED, preferences(words.calls(preferred), "podAffinityTerm", PodNotation::term));
+    }
+
+    private static List<?> preferences(List<String> texts, String key, Function<String, Object> term) {
+        return texts.stream()
+                .map(text -> text.split(",", 2))
+                .map(parts -> Map.of("weight", Integer.valueOf(parts[0]), key, term.apply(parts[1])))
+                .toList();
     }
 
     /** Each text is a term, its demands set apart by commas: {@code disk In ssd nvme, metadata.name NotIn a}. */
     static Map<String, Object> terms(String... texts) {
-        List<Object> terms = new ArrayList<>();
-        for (String text : texts) {
-            List<Object> labels = new ArrayList<>();
-            List<Object> fields = new ArrayList<>();
-            for (String demand : text.isBlank() ? new String[0] : text.split(",")) {
-                List<String> words = Arrays.asList(demand.strip().split(" "));
-                (words.get(0).equals("metadata.name") ? fields : labels)
-                        .add(Map.of(
-                                "key", Words.key(words.get(0)),
-                                "operator", words.get(1),
-                                "values", words.subList(2, words.size())));
-            }
-            terms.add(Map.of("matchExpressions", labels, "matchFields", fields));
-        }
-        return Map.of("nodeSelectorTerms", terms);
+        return Map.of(
+                "nodeSelectorTerms",
+                Arrays.stream(texts).map(PodNotation::nodeTerm).toList());
     }
 
-    private static List<Object> terms(Words words, String which) {
-        List<Object> terms = new ArrayList<>();
-        for (String text : words.calls(which)) {
-            terms.add(term(text));
+    private static Map<String, Object> nodeTerm(String text) {
+        List<Object> labels = new ArrayList<>();
+        List<Object> fields = new ArrayList<>();
+        for (String demand : text.isBlank() ? new String[0] : text.split(",")) {
+            List<String> words = Arrays.asList(demand.strip().split(" "));
+            (words.get(0).equals("metadata.name") ? fields : labels)
+                    .add(Map.of(
+                            "key", Words.key(words.get(0)),
+                            "operator", words.get(1),
+                            "values", words.subList(2, words.size())));
         }
-        return terms;
+        return Map.of("matchExpressions", labels, "matchFields", fields);
     }
 
     /** A selector and a topology key; then {@code namespaces=a b}, {@code namespaceSelector=team=x}, {@code keys=hash}. */

@@ -11,7 +11,8 @@ import redisha.yaml.Tree;
 
 /**
  * Manifests in a few words: {@code set redis replicas(3) sentinel away(app=redis, host)} is a StatefulSet whose pods are
- * labelled {@code app=redis}, and so is {@code deploy}; {@code budget redis maxUnavailable(1)} guards its pods.
+ * labelled {@code app=redis}, and so are {@code deploy}, {@code daemon} and {@code job}; {@code budget redis maxUnavailable(1)}
+ * guards its pods. Any other object is written as YAML in braces.
  */
 public final class ReleaseNotation {
 
@@ -34,6 +35,10 @@ public final class ReleaseNotation {
     private static List<Manifest> manifests(String text) {
         List<Manifest> manifests = new ArrayList<>();
         for (String object : Notation.items(text)) {
+            if (object.startsWith("{")) {
+                manifests.add(Notation.written(object));
+                continue;
+            }
             Words words = new Words(object);
             String kind = words.first();
             String name = words.first();
@@ -41,6 +46,8 @@ public final class ReleaseNotation {
                     switch (kind) {
                         case "set" -> manifest("StatefulSet", name, statefulSet(name, words, object));
                         case "deploy" -> manifest("Deployment", name, deployment(name, words, object));
+                        case "daemon" -> manifest("DaemonSet", name, daemonSet(name, words, object));
+                        case "job" -> job(name, words, object);
                         case "budget" -> manifest("PodDisruptionBudget", name, budget(name, words));
                         default -> throw new IllegalArgumentException(object);
                     });
@@ -84,8 +91,25 @@ public final class ReleaseNotation {
         return spec;
     }
 
+    private static Map<String, Object> daemonSet(String name, Words words, String text) {
+        Map<String, Object> spec = workload(name, words, text);
+        words.calls("surge")
+                .forEach(share ->
+                        spec.put("updateStrategy", Map.of("rollingUpdate", Map.of("maxSurge", number(share)))));
+        return spec;
+    }
+
+    private static Manifest job(String name, Words words, String text) {
+        Map<String, Object> spec = workload(name, words, text);
+        spec.put("suspend", words.has("suspended"));
+        Map<String, Object> annotations = new LinkedHashMap<>();
+        words.calls("hook").forEach(hook -> annotations.put("helm.sh/hook", hook));
+        return Notation.manifest(
+                "Job", Map.of("metadata", Map.of("name", name, "annotations", annotations), "spec", spec));
+    }
+
     private static Map<String, Object> workload(String name, Words words, String text) {
-        Map<String, Object> pod = PodNotation.object(text.substring(text.indexOf(name)) + " app=" + name);
+        Map<String, Object> pod = PodNotation.object(text.substring(text.indexOf(' ') + 1) + " app=" + name);
         Map<String, Object> spec = new LinkedHashMap<>();
         words.calls("replicas").forEach(number -> spec.put("replicas", Integer.valueOf(number)));
         spec.put("selector", selector(name));
