@@ -30,7 +30,7 @@ final class OverlayRules {
     private static final Pattern NAMESPACE_LABEL = Pattern.compile("\\bnamespace=\"([a-z0-9-]+)\"");
 
     private static final Pattern SCRIPTS =
-            Pattern.compile(".+-scripts-(member|guard|proxy|custom-proxy|secrets|live-settings|join)");
+            Pattern.compile(".+-scripts-(member|guard|proxy|custom-proxy|secrets|live-settings|join|standby)");
 
     private static final String FOR_EARLIER_PODS = "earlier_member.sh";
 
