@@ -28,8 +28,8 @@ import redisha.yaml.Tree;
 public final class ObjectEdit {
     private static final Pattern PLACE = Pattern.compile("(?s)(?:([A-Z]\\w*/\\S+)(?: |$))?(.*)");
 
-    /** Keys that name no place; the last three are of {@link RuleCases} and {@link Mutant}. */
-    private static final List<String> WORDS = List.of("add", "grow", "of", "about", "kube");
+    /** Keys that name no place; the last four are of {@link RuleCases} and {@link Mutant}. */
+    private static final List<String> WORDS = List.of("add", "grow", "of", "each", "about", "kube");
 
     private ObjectEdit() {}
 

@@ -7,7 +7,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
@@ -27,11 +30,14 @@ import redisha.yaml.YamlReader;
  *   <li>{@code kube}: the minor release of Kubernetes 1, the newest known when it is not given
  * </ul>
  *
- * <p>{@link ObjectEdit} says how an edit is written.
+ * <p>{@link ObjectEdit} says how an edit is written. One with {@code each: [a, b]} is made once for each of these, which takes the
+ * place of the word {@code EACH}. That is how each name in a list of a rule gets its case.
  */
 public record RuleCases(String rule, Field field) {
     private static final Path FOLDER = Path.of("src/test/resources/rules");
     private static final List<String> KEYS = List.of("of", "keeps", "breaks", "mutants", "kube");
+    private static final String EACH = "EACH";
+    private static final Map<Path, List<Tree>> READ = new ConcurrentHashMap<>();
 
     public RuleCases {
         assertThat(field.entries().keySet()).as(rule).isSubsetOf(KEYS);
@@ -90,8 +96,30 @@ public record RuleCases(String rule, Field field) {
 
     private List<List<Manifest>> edited(String key) {
         return field.at(key).items().stream()
+                .flatMap(RuleCases::variants)
                 .map(edit -> ObjectEdit.objects(edit.at("of").exists() ? objects(edit.at("of")) : objects(), edit))
                 .toList();
+    }
+
+    private static Stream<Field> variants(Field edit) {
+        return edit.at("each").exists()
+                ? edit.at("each").items().stream().map(item -> root(Tree.of(filled(edit.plain(), item), item.where())))
+                : Stream.of(edit);
+    }
+
+    private static Object filled(Object value, Field item) {
+        if (value instanceof Map<?, ?> map) {
+            Map<Object, Object> entries = new LinkedHashMap<>();
+            map.forEach((key, each) -> entries.put(filled(key, item), filled(each, item)));
+            return entries;
+        }
+        if (value instanceof List<?> list) {
+            return list.stream().map(each -> filled(each, item)).toList();
+        }
+        if (value instanceof String text) {
+            return text.equals(EACH) ? item.plain() : text.replace(EACH, item.written());
+        }
+        return value;
     }
 
     private static List<Manifest> objects(Field of) {
@@ -115,10 +143,12 @@ public record RuleCases(String rule, Field field) {
     }
 
     private static List<Tree> trees(Path file) {
-        try {
-            return YamlReader.read(file.toString(), Files.readString(file));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return READ.computeIfAbsent(file, any -> {
+            try {
+                return YamlReader.read(file.toString(), Files.readString(file));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
     }
 }

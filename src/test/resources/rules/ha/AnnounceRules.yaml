@@ -3,6 +3,9 @@ announce-service-missing:
   breaks:
     - StatefulSet/cache-server spec.replicas: 5
     - Service/cache-announce-2 spec.selector.'statefulset.kubernetes.io/pod-name': cache-sever-2
+    - Service/cache-announce-2: null
+      Service/cache-announce-0 spec.selector: {app: cache, apps.kubernetes.io/pod-index: '0'}
+      Service/cache-announce-1 spec.selector: {app: cache, apps.kubernetes.io/pod-index: '1'}
   mutants:
     - Service/orders-redis-ha-announce-1: null
       about: StatefulSet/orders-redis-ha-server
@@ -16,6 +19,8 @@ announce-service-crossed:
     - StatefulSet/cache-server spec.ordinals: {start: 1}
       Service/cache-announce-0 spec.selector.'statefulset.kubernetes.io/pod-name': cache-server-3
       Service/cache-announce-0 metadata.name: cache-announce-3
+    - StatefulSet/cache-server spec.ordinals: {start: 1}
+      Service/cache-announce-1 metadata.name: cache-first
   breaks:
     - Service/cache-announce-1 spec.selector.'statefulset.kubernetes.io/pod-name': cache-server-2
       Service/cache-announce-2 spec.selector.'statefulset.kubernetes.io/pod-name': cache-server-1
@@ -30,6 +35,10 @@ announce-service-hides-unready:
     - Service/cache-announce-0 spec.publishNotReadyAddresses: false
       Service/cache-announce-1 spec.publishNotReadyAddresses: false
       Service/cache-announce-2 spec.publishNotReadyAddresses: false
+    - each: [readinessProbe, livenessProbe]
+      Service/cache-announce-0 spec.publishNotReadyAddresses: null
+      StatefulSet/cache-server spec.template.spec.containers[redis].startupProbe: null
+      StatefulSet/cache-server spec.template.spec.containers[sentinel].EACH: {tcpSocket: {port: 26379}}
   mutants:
     - Service/orders-redis-ha-announce-1 spec.publishNotReadyAddresses: false
     - Service/orders-redis-ha-announce-2 spec.publishNotReadyAddresses: null
@@ -51,6 +60,8 @@ hostnames-not-resolved:
         #!/bin/sh
         echo "sentinel resolve-hostnames yes" >/data/sentinel.conf
         echo "sentinel monitor mymaster cache-0.cache 6379 2" >>/data/sentinel.conf
+    - ConfigMap/cache data.'sentinel.conf': sentinel monitor mymaster cache-0.cache 6379 2
+      StatefulSet/cache spec.template.spec.containers[sentinel].image: redis:6.0
   breaks:
     - ConfigMap/cache data.'sentinel.conf': |
         sentinel monitor mymaster cache-0.cache.named.svc 6379 2

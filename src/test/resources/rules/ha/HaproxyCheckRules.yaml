@@ -90,6 +90,8 @@ haproxy-ignores-role:
           server R0 cache:6379 check
           server R1 cache:6379 check
           server R2 cache:6379 check
+    - StatefulSet/cache spec.replicas: 3
+      ConfigMap/proxy data.'haproxy.cfg'[cache:6379 check]: cache:6379 check agent-check agent-port 9999
   breaks:
     - ConfigMap/proxy data.'haproxy.cfg': |
         defaults
@@ -105,12 +107,21 @@ haproxy-ignores-role:
       Service/cache: null
       StatefulSet/cache: null
     - StatefulSet/cache spec.replicas: 3
+    - StatefulSet/cache spec.replicas: 2
+    - StatefulSet/cache spec.replicas: 3
+      StatefulSet/cache spec.template.spec.containers[redis].command: [redis-server, --port, '7000', --tls-port, '6379']
+    - StatefulSet/cache spec.replicas: 3
+      ConfigMap/proxy data.'haproxy.cfg'[backend redis]: listen redis
+    - StatefulSet/cache spec.replicas: 3
+      Deployment/proxy spec.template.spec.containers[haproxy]: {name: proxy, image: 'example.com/proxy:1', command: [/usr/sbin/haproxy]}
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[SENTINEL\ get-master-addr-by-name\ ]: 'ECHO\ '
       ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[role:master]: loading:0
 
 haproxy-ignores-sentinel:
   of: proxies
+  keeps:
+    - ConfigMap/proxy data.'haproxy.cfg': "backend redis\n  tcp-check expect string role:master\n  server R0 cache:6379 check"
   breaks:
     - ConfigMap/proxy: null
       add:
@@ -188,6 +199,10 @@ haproxy-asks-wrong-port:
       ConfigMap/proxy data.'haproxy.cfg'[R0 cache-announce-0:6379]: R0 cache-announce-0:6380
       ConfigMap/proxy data.'haproxy.cfg'[R1 cache-announce-1:6379]: R1 cache-announce-1:6380
       ConfigMap/proxy data.'haproxy.cfg'[R2 cache-announce-2:6379]: R2 cache-announce-2:6380
+    - ConfigMap/proxy data.'haproxy.cfg'[:26379 check]: ':6379 check port 26379'
+    - ConfigMap/proxy data.'haproxy.cfg'[:26379 check]: ':6379 check'
+      ConfigMap/proxy data.'haproxy.cfg'[tcp-check send SENTINEL]: "tcp-check connect port 26379\n  tcp-check send SENTINEL"
+    - ConfigMap/proxy data.'haproxy.cfg'[tcp-check send INFO]: "tcp-check connect port 26379\n  tcp-check connect\n  tcp-check send INFO"
   breaks:
     - ConfigMap/cache data.'sentinel.conf': |
         port 26380
@@ -196,6 +211,8 @@ haproxy-asks-wrong-port:
     - ConfigMap/proxy data.'haproxy.cfg'[R0 cache-announce-0:6379]: R0 cache-announce-0:6380
       ConfigMap/proxy data.'haproxy.cfg'[R1 cache-announce-1:6379]: R1 cache-announce-1:6380
       ConfigMap/proxy data.'haproxy.cfg'[R2 cache-announce-2:6379]: R2 cache-announce-2:6380
+    - ConfigMap/proxy data.'haproxy.cfg'[:26379 check]: ':26379 check port 6379'
+    - ConfigMap/proxy data.'haproxy.cfg'[tcp-check send SENTINEL]: "tcp-check connect port 6379\n  tcp-check send SENTINEL"
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[announce-1.shop.svc:26379]: announce-1.shop.svc:26380
     - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[announce-0.shop.svc:6379]: announce-0.shop.svc:6380
@@ -205,6 +222,8 @@ haproxy-check-outlasts-interval:
   keeps:
     - ConfigMap/proxy data.'haproxy.cfg'[check 1s]: check 2000
       ConfigMap/proxy data.'haproxy.cfg'[inter 1s]: inter 2s
+    - ConfigMap/proxy data.'haproxy.cfg'[timeout check 1s]: "timeout check 9s\n  timeout check 1s"
+    - ConfigMap/proxy data.'haproxy.cfg'[default-server check inter 1s]: "default-server inter 100ms\n  default-server check inter 1s"
   breaks:
     - ConfigMap/proxy data.'haproxy.cfg'[check 1s]: check 2s
     - ConfigMap/proxy data.'haproxy.cfg'[inter 1s]: inter 200ms
@@ -220,6 +239,7 @@ haproxy-gives-up-quickly:
         expect string role:master
           default-server inter 1s fall 3
     - ConfigMap/proxy data.'haproxy.cfg'[:26379 check]: ':26379 check inter 500ms fall 1'
+    - ConfigMap/proxy data.'haproxy.cfg'[:6379 check]: ':6379 check inter 1s fall 2'
   breaks:
     - ConfigMap/proxy data.'haproxy.cfg'[expect string role:master]: |-
         expect string role:master
@@ -239,6 +259,9 @@ haproxy-falls-through:
     - ConfigMap/proxy data.'haproxy.cfg'[tcp-request connection reject unless voted_0 or voted_1 or voted_2]: |-
         tcp-request connection accept if voted_0
           tcp-request connection reject
+    - ConfigMap/proxy data.'haproxy.cfg'[tcp-request connection reject]: null
+      ConfigMap/proxy data.'haproxy.cfg'[use-server]: null
+      ConfigMap/proxy data.'haproxy.cfg'[default-server fall 3]: "use-server R0 if { src 10.0.0.0/8 }\n  default-server fall 3"
   breaks:
     - ConfigMap/proxy data.'haproxy.cfg'[tcp-request connection reject unless voted_0 or voted_1 or voted_2]: null
     - ConfigMap/proxy data.'haproxy.cfg'[reject unless voted_0 or voted_1 or voted_2]: reject if { src 10.0.0.0/8 }
@@ -255,6 +278,13 @@ haproxy-votes-not-majority:
         server S2 cache-announce-2:26379
           server S3 cache-announce-3:26379
           server S4 cache-announce-4:26379
+    - ConfigMap/proxy data.'haproxy.cfg'[{ nbsrv(redis) ge 1 }]: '{ nbsrv(vote_0) ge 1 }'
+    - each: ['3', 1-3, '9', '${SLOTS}']
+      of: [members, services, proxies]
+      ConfigMap/proxy data.'haproxy.cfg'[server S0 cache-announce-0:26379]: server-template S EACH cache-announce-0:26379
+      ConfigMap/proxy data.'haproxy.cfg'[server S1]: null
+      ConfigMap/proxy data.'haproxy.cfg'[server S2]: null
+    - ConfigMap/proxy data.'haproxy.cfg'[server S0 cache-announce-0:26379]: server-template S 9 cache:26379
   breaks:
     - ConfigMap/proxy data.'haproxy.cfg'[server S2 cache-announce-2:26379]: |-
         server S2 cache-announce-2:26379
@@ -262,6 +292,11 @@ haproxy-votes-not-majority:
           server S4 cache-announce-4:26379
     - ConfigMap/proxy data.'haproxy.cfg'[nbsrv(vote_0) ge 2]: nbsrv(vote_0) ge 3
     - ConfigMap/proxy data.'haproxy.cfg'[nbsrv(vote_1) ge 2]: nbsrv(vote_1) gt 0
+    - of: [members, services, proxies]
+      StatefulSet/cache-server spec.replicas: 5
+      ConfigMap/proxy data.'haproxy.cfg'[server S0 cache-announce-0:26379]: server-template S 2-5 cache-announce-0:26379
+      ConfigMap/proxy data.'haproxy.cfg'[server S1]: null
+      ConfigMap/proxy data.'haproxy.cfg'[server S2]: null
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[nbsrv(check_if_redis_is_master_1) ge 2]: nbsrv(check_if_redis_is_master_1) ge 1
     - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[nbsrv(check_if_redis_is_master_0) ge 2]: nbsrv(check_if_redis_is_master_0) ge 3

@@ -8,9 +8,20 @@ haproxy-binds-twice:
 
 haproxy-cuts-idle-clients:
   of: proxies
+  keeps:
+    - ConfigMap/proxy data.'haproxy.cfg'[client 330s]: client 1m
+    # Of several files, HAProxy reads those that its command names.
+    - ConfigMap/proxy data.'old.cfg': &impatient "backend old\n  timeout server 1s\n  tcp-check expect string role:master"
+      Deployment/proxy spec.template.spec.containers[haproxy].args: [-f, /usr/local/etc/haproxy/haproxy.cfg]
+    - ConfigMap/proxy data.'z.cfg': "backend more\n  tcp-check expect string role:master"
+      ConfigMap/proxy data.'a.cfg': "defaults\n  timeout client 1s"
+      Deployment/proxy spec.template.spec.containers[haproxy].args: [-f, /etc/haproxy/haproxy.cfg, -f, /etc/haproxy/z.cfg, -f, /etc/haproxy/a.cfg]
   breaks:
     - ConfigMap/proxy data.'haproxy.cfg'[client 330s]: client 30s
     - ConfigMap/proxy data.'haproxy.cfg'[server 330s]: server 5000
+    - each: [/usr/local/etc/haproxy, /usr/local/etc/haproxy/old.cfg]
+      ConfigMap/proxy data.'old.cfg': *impatient
+      Deployment/proxy spec.template.spec.containers[haproxy].args: [-f, EACH]
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[timeout client 330s]: timeout client 30s
       ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[timeout tunnel 1h]: null
@@ -32,6 +43,8 @@ haproxy-keeps-old-sessions:
       ConfigMap/proxy data.'haproxy.cfg'[server R0 cache-announce-0:6379]: server R0 cache-announce-0:6379 on-marked-down shutdown-sessions
       ConfigMap/proxy data.'haproxy.cfg'[server R1 cache-announce-1:6379]: server R1 cache-announce-1:6379 on-marked-down shutdown-sessions
       ConfigMap/proxy data.'haproxy.cfg'[server R2 cache-announce-2:6379]: server R2 cache-announce-2:6379 on-marked-down shutdown-sessions
+    - ConfigMap/proxy data.'haproxy.cfg'[maxconn 4096]: setenv CUT "on-marked-down shutdown-sessions"
+      ConfigMap/proxy data.'haproxy.cfg'[rise 1 on-marked-down shutdown-sessions]: rise 1 "${CUT[*]}"
   breaks:
     - ConfigMap/proxy data.'haproxy.cfg'[default-server fall 3 rise 1 on-marked-down shutdown-sessions]: default-server fall 3 rise 1
   mutants:
@@ -74,6 +87,11 @@ haproxy-publishes-metrics:
             ingress:
               - {ports: [{port: 6379}]}
               - {ports: [{port: 9101}], from: [{namespaceSelector: {}}]}
+    - ConfigMap/proxy data.'haproxy.cfg'[frontend clients]: "frontend stats\n  bind :9101\n  stats uri /\nfrontend clients"
+      Service/proxy-metrics spec.type: NodePort
+    - each: [http-request deny unless allowed, tcp-request connection reject unless allowed, 'acl inside src 10.0.0.0/8', 'acl known http_auth(users)']
+      ConfigMap/proxy data.'haproxy.cfg'[frontend clients]: "frontend stats\n  mode http\n  bind :9101\n  stats uri /\n  EACH\nfrontend clients"
+      Service/proxy-metrics spec.type: NodePort
   breaks:
     - ConfigMap/proxy data.'haproxy.cfg'[frontend clients]: *stats
       Service/proxy-metrics spec.type: NodePort
@@ -84,6 +102,13 @@ haproxy-publishes-metrics:
           stats uri /
         frontend clients
       Service/proxy-metrics spec.externalIPs: [192.0.2.7]
+    - ConfigMap/proxy data.'haproxy.cfg'[frontend clients]: *stats
+      Service/proxy-metrics spec.type: LoadBalancer
+      add:
+        - apiVersion: networking.k8s.io/v1
+          kind: NetworkPolicy
+          metadata: {name: proxy}
+          spec: {podSelector: {}, ingress: [{ports: [{port: 9101}], from: [{ipBlock: {cidr: 0.0.0.0/0}}]}]}
   mutants:
     - Service/orders-redis-ha-haproxy spec.type: LoadBalancer
       NetworkPolicy/orders-redis-ha-haproxy-network-policy: null
@@ -170,6 +195,9 @@ haproxy-server-unknown:
   of: [members, services, proxies]
   keeps:
     - ConfigMap/proxy data.'haproxy.cfg'[R2 cache-announce-2:6379]: R2 cache-announce-2.first.svc:6379
+    - each: [R2 10.96.0.12:6379, R2 old-redis:6379 track vote_0/S0]
+      ConfigMap/proxy data.'haproxy.cfg'[R2 cache-announce-2:6379]: EACH
+    - ConfigMap/proxy data.'haproxy.cfg'[frontend clients]: "backend check_server_name\n  server old old-redis:6379\nfrontend clients"
   breaks:
     - ConfigMap/proxy data.'haproxy.cfg'[R1 cache-announce-1:6379]: R1 cache-anounce-1:6379
       ConfigMap/proxy data.'haproxy.cfg'[R2 cache-announce-2:6379]: R2 cache-announce-3.first.svc:6379
@@ -187,6 +215,8 @@ haproxy-without-maxconn:
     - ConfigMap/proxy data.'haproxy.cfg'[global]: null
       ConfigMap/proxy data.'haproxy.cfg'[maxconn 4096]: null
       ConfigMap/proxy data.'haproxy.cfg'[hard-stop-after 20s]: null
+    - ConfigMap/proxy data.'haproxy.cfg'[maxconn 4096]: null
+      Deployment/proxy spec.template.spec.containers[haproxy].args: [haproxy, -f, /usr/local/etc/haproxy]
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[maxconn 4120]: null
     - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[maxconn 4120]: null

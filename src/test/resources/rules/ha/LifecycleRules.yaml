@@ -6,6 +6,8 @@ liveness-kills-loading:
         # PONG is not asked for.
         test -n "$(redis-cli ping)"
       StatefulSet/cache-server spec.template.spec.containers[redis].livenessProbe.exec.command[2]: /scripts/live.sh
+    - each: [LOADING, MASTERDOWN]
+      StatefulSet/cache-server spec.template.spec.containers[redis].livenessProbe.exec.command[2]: redis-cli ping | grep -e PONG -e EACH
   breaks:
     - StatefulSet/cache-server spec.template.spec.containers[redis].livenessProbe.exec.command[2]: 'redis-cli ping | grep PONG'
     - StatefulSet/cache-server spec.template.spec.containers[redis].startupProbe: null
@@ -24,6 +26,7 @@ startup-budget-too-short:
     - ConfigMap/cache data.'redis.conf'[maxmemory 500mb]: maxmemory 17gb
     - StatefulSet/cache-server spec.template.spec.containers[redis].startupProbe:
         {failureThreshold: 4, periodSeconds: 2, exec: {command: [sh, /health/redis_readiness.sh, startup, "2"]}}
+    - StatefulSet/cache-server spec.template.spec.containers[redis].startupProbe: {failureThreshold: 2, periodSeconds: 2, exec: {command: [sh, /health/redis_readiness.sh, startup, "2"]}}
   breaks:
     - ConfigMap/cache data.'redis.conf'[maxmemory 500mb]: maxmemory 24gb
       StatefulSet/cache-server spec.template.spec.containers[redis].resources.limits.memory: 32Gi
@@ -76,6 +79,8 @@ sentinel-ready-too-early:
       ConfigMap/cache data.'lib.sh': |
         ask() { redis-cli -p 26379 "$@"; }
       StatefulSet/cache spec.template.spec.containers[sentinel].readinessProbe.exec.command[2]: '/health/ready.sh'
+    - each: [masters, replicas mymaster, slaves mymaster, sentinels mymaster]
+      StatefulSet/cache spec.template.spec.containers[sentinel].readinessProbe.exec.command[2]: redis-cli -p 26379 SENTINEL EACH
   breaks:
     - StatefulSet/cache spec.template.spec.containers[sentinel].readinessProbe.exec.command[2]: 'redis-cli -p 26379 ping'
     - of: small-members
@@ -100,6 +105,8 @@ redis-without-pre-stop:
   keeps:
     - StatefulSet/cache-server spec.replicas: 1
       StatefulSet/cache-server spec.template.spec.containers[redis].lifecycle: null
+    - StatefulSet/cache-server spec.replicas: 1
+      StatefulSet/cache-server spec.template.spec.containers[redis].lifecycle.preStop: {sleep: {seconds: 10}}
   breaks:
     - StatefulSet/cache-server spec.template.spec.containers[redis].lifecycle: null
     - StatefulSet/cache-server spec.template.spec.containers[redis].lifecycle.preStop.exec.command: [sh, -c, sleep 10]
@@ -110,6 +117,12 @@ redis-without-pre-stop:
 
 sentinel-without-pre-stop:
   of: members
+  keeps:
+    - StatefulSet/cache-server spec.replicas: 1
+      StatefulSet/cache-server spec.template.spec.containers[sentinel].lifecycle: null
+    - of: small-members
+    - of: apart
+      StatefulSet/redis spec.template.spec.containers[redis].lifecycle: {preStop: {exec: {command: [sh, /files/leave.sh]}}}
   breaks:
     - StatefulSet/cache-server spec.template.spec.containers[sentinel].lifecycle: null
   mutants:
@@ -153,6 +166,18 @@ hand-over-without-pause:
         }
         trap stop TERM
         redis-cli -h "$other" -p 26379 sentinel failover mymaster
+      StatefulSet/cache spec.template.spec.containers[+]: {name: guard, image: redis:8.2, command: [sh, /config/guard.sh]}
+    - ConfigMap/cache data.'guard.sh': |
+        #!/bin/sh
+        watch() {
+            redis-cli -h "$other" -p 26379 sentinel failover mymaster
+        }
+        stop() {
+            exit 0
+        }
+        trap stop TERM
+        watch &
+        watcher=$!
       StatefulSet/cache spec.template.spec.containers[+]: {name: guard, image: redis:8.2, command: [sh, /config/guard.sh]}
   breaks:
     - ConfigMap/cache data.'guard.sh': |
@@ -199,6 +224,8 @@ pre-stop-needs-bash:
       StatefulSet/cache-server spec.template.spec.containers[redis].image: redis:8.2-alpine
     - ConfigMap/cache data.'hand-over.sh'[if [ "$(redis-cli role | head -n 1)" = master ];]: if [[ "$(redis-cli role | head -n 1)" == "master" ]];
       StatefulSet/cache-server spec.template.spec.containers[redis].image: redis:8.2-alpine
+    - StatefulSet/cache-server spec.template.spec.containers[redis].image: redis:8.2-alpine
+      StatefulSet/cache-server spec.template.spec.containers[redis].lifecycle.preStop.exec.command: [/scripts/hand-over.sh]
   breaks:
     - ConfigMap/cache data.'hand-over.sh'[if [ "$(redis-cli role | head -n 1)" = master ];]: if [[ "$(redis-cli role | head -n 1)" == "master" ]];
     - StatefulSet/cache-server spec.template.spec.containers[sentinel].lifecycle.preStop.exec.command[2]: '[[ -f /data/x ]] && sleep 20'
@@ -250,6 +277,9 @@ grace-too-short:
   of: members
   keeps:
     - StatefulSet/cache-server spec.template.spec.terminationGracePeriodSeconds: 25
+    - StatefulSet/cache-server spec.replicas: 1
+      StatefulSet/cache-server spec.template.spec.terminationGracePeriodSeconds: 5
+    - ConfigMap/cache data.'hand-over.sh'[+ 15))]: + $PATIENCE))
   breaks:
     - StatefulSet/cache-server spec.template.spec.terminationGracePeriodSeconds: 20
     - ConfigMap/cache data.'hand-over.sh'[+ 15))]: + 25))
@@ -257,6 +287,8 @@ grace-too-short:
     - ConfigMap/cache data.'redis.conf'[bind * -::*]: |-
         bind * -::*
         shutdown-timeout 60
+    - each: [client pause, CLIENT PAUSE]
+      ConfigMap/cache data.'hand-over.sh': redis-cli EACH 55000 write
   mutants:
     - StatefulSet/orders-redis-ha-server spec.template.spec.terminationGracePeriodSeconds: 15
     - ConfigMap/orders-redis-ha-configmap data.'redis.conf'[port 6379]: |-

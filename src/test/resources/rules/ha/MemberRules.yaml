@@ -1,8 +1,36 @@
 too-few-members:
   of: members
+  keeps:
+    - of: apart
+      StatefulSet/redis: null
+      StatefulSet/sentinel spec.replicas: 1
   breaks:
     - StatefulSet/cache-server spec.replicas: 1
     - StatefulSet/cache-server spec.replicas: 2
+    # However the servers are started, they are recognised.
+    - each: [redis, valkey, keydb]
+      of: pods
+      spec.replicas: 2
+      spec.template.spec.containers: [{name: a, image: own, command: [EACH-server]}, {name: b, image: own, command: [EACH-sentinel]}]
+    - each: [redis, valkey, keydb]
+      of: small-members
+      StatefulSet/cache spec.replicas: 2
+      ConfigMap/cache data.'a.sh': exec EACH-server /conf/redis.conf
+      ConfigMap/cache data.'b.sh': exec EACH-sentinel /conf/sentinel.conf
+      StatefulSet/cache spec.template.spec.containers: [{name: a, image: own, command: [/conf/a.sh]}, {name: b, image: own, command: [/conf/b.sh]}]
+    - each: [redis, valkey/valkey:8, eqalpha/keydb, redis/redis-stack, redis/redis-stack-server]
+      of: pods
+      spec.replicas: 2
+      spec.template.spec.containers: [{name: a, image: EACH, args: [--appendonly, 'yes']}, {name: b, image: bitnami/redis-sentinel}]
+    - each: [{containerPort: 26379}, {name: sentinel, containerPort: 5000}]
+      of: pods
+      spec.replicas: 2
+      spec.template.spec.containers: [{name: a, image: own, ports: [{containerPort: 6379}]}, {name: b, image: own, ports: [EACH]}]
+    - of: pods
+      kind: Deployment
+      spec.replicas: 2
+    - of: apart
+      StatefulSet/sentinel spec.replicas: 1
   mutants:
     - StatefulSet/orders-redis-ha-server spec.replicas: 1
     - StatefulSet/orders-redis-ha-server spec.replicas: 2
@@ -12,6 +40,15 @@ even-members:
   of: members
   keeps:
     - StatefulSet/cache-server spec.replicas: 5
+    - of: apart
+      StatefulSet/redis: null
+      StatefulSet/sentinel spec.replicas: 4
+    - of: pods
+      spec.replicas: 4
+      spec.template.spec.containers[sentinel]: {name: metrics, image: redis_exporter, ports: [{name: sentinel-metrics, containerPort: 9121}]}
+    - of: pods
+      spec.replicas: 4
+      spec.template.spec.containers[sentinel]: {name: logs, image: own, ports: [{name: http, containerPort: 80}]}
   breaks:
     - StatefulSet/cache-server spec.replicas: 4
   mutants:
@@ -52,6 +89,14 @@ members-scaled:
     - HorizontalPodAutoscaler/cache spec.minReplicas: 2
     - ScaledObject/cache spec.scaleTargetRef.kind: StatefulSet
     - StatefulSet/cache spec.replicas: 5
+    - each:
+        - {triggers: [{type: cron}], minReplicaCount: 3, scaleTargetRef: {kind: StatefulSet, name: cache}}
+        - {triggers: [{type: cron}, {type: cpu}], minReplicaCount: 3, scaleTargetRef: {kind: StatefulSet, name: cache}}
+      ScaledObject/cache spec: EACH
+    - each: [paused-replicas, paused]
+      ScaledObject/cache spec.scaleTargetRef.kind: StatefulSet
+      ScaledObject/cache metadata.annotations: {autoscaling.keda.sh/EACH: 'true'}
+    - ScaledObject/cache spec: {maxReplicaCount: 3, scaleTargetRef: {kind: StatefulSet, name: cache}}
   mutants:
     - StatefulSet/orders-redis-ha-server spec.replicas: 7
     - StatefulSet/orders-redis-ha-server spec.replicas: 1
@@ -69,6 +114,8 @@ members-may-share-node:
         preferredDuringSchedulingIgnoredDuringExecution:
           - weight: 100
             podAffinityTerm: {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: cache}}}
+    - StatefulSet/cache-server spec.replicas: 1
+      StatefulSet/cache-server spec.template.spec.affinity: null
   breaks:
     - StatefulSet/cache-server spec.template.spec.affinity: null
     - StatefulSet/cache-server spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].labelSelector.matchLabels.app: redis
@@ -83,6 +130,9 @@ members-may-share-node:
 
 pods-start-in-parallel:
   of: members
+  keeps:
+    - StatefulSet/cache-server spec.replicas: 1
+      StatefulSet/cache-server spec.podManagementPolicy: Parallel
   breaks:
     - StatefulSet/cache-server spec.podManagementPolicy: Parallel
   mutants:
@@ -179,9 +229,31 @@ pod-security-level:
 
 clients-must-speak-sentinel:
   of: [members, services, proxies]
+  keeps:
+    - of: members
+    - of: [members, services]
+      StatefulSet/cache-server spec.replicas: 1
+    - add: [{apiVersion: v1, kind: Pod, metadata: {name: shop}, spec: {containers: [{name: shop, env: [{name: REDIS_HOST, value: cache-announce-0}]}]}}]
   breaks:
     - ConfigMap/proxy: null
       Deployment/proxy: null
+    - each: [REDIS_HOST, REDIS_ADDR, CACHE_SERVER, REDIS_URL, REDIS_URI, CACHE_ENDPOINT, REDIS_DSN]
+      of: apart
+      add: [{apiVersion: v1, kind: Pod, metadata: {name: shop}, spec: {containers: [{name: shop, env: [{name: EACH, value: redis}]}]}}]
+    - each: ['redis://redis', 'redis:6379']
+      of: apart
+      add: [{apiVersion: v1, kind: Pod, metadata: {name: shop}, spec: {containers: [{name: shop, env: [{name: CACHE, value: EACH}]}]}}]
+    # These clients get no warning.
+    - of: apart
+      add:
+        - apiVersion: v1
+          kind: Pod
+          metadata: {name: shop}
+          spec:
+            containers:
+              - {name: a, env: [{name: REDIS_HOST, value: redis}, {name: REDIS_SENTINEL, value: 'true'}]}
+              - {name: b, env: [{name: CACHE_DRIVER, value: redis}, {name: A_HOST, value: sentinel}, {name: B_HOST, value: 'redis:26379'}]}
+              - {name: c, image: redis_exporter, env: [{name: REDIS_ADDR, value: redis}]}
   mutants:
     - Deployment/orders-redis-ha-haproxy: null
       PodDisruptionBudget/orders-redis-ha-haproxy-pdb: null
@@ -196,6 +268,9 @@ members-without-budget:
       kind: PodDisruptionBudget
       metadata: {name: cache}
       spec: {maxUnavailable: 1, selector: {matchLabels: {app: cache}}}
+  keeps:
+    - PodDisruptionBudget/cache: null
+      StatefulSet/cache-server spec.replicas: 2
   breaks:
     - PodDisruptionBudget/cache: null
     - PodDisruptionBudget/cache spec.selector.matchLabels.app: proxy
@@ -253,6 +328,10 @@ budget-allows-losing-quorum:
           kind: PodDisruptionBudget
           metadata: {name: cache}
           spec: {minAvailable: 2, selector: {matchLabels: {app: cache}}}
+    - StatefulSet/cache-server spec.replicas: 5
+      add: [{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: cache}, spec: {maxUnavailable: 3, selector: {}}}]
+    - StatefulSet/cache-server spec.replicas: 4
+      add: [{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: cache}, spec: {minAvailable: 50%, selector: {}}}]
   mutants:
     - PodDisruptionBudget/orders-redis-ha-pdb spec.maxUnavailable: 50%
     - PodDisruptionBudget/orders-redis-ha-pdb spec.minAvailable: 1
@@ -268,6 +347,9 @@ budget-forbids-draining:
           kind: PodDisruptionBudget
           metadata: {name: cache}
           spec: {maxUnavailable: 1, selector: {matchLabels: {app: cache}}}
+    - of: proxies
+      Deployment/proxy spec.replicas: 0
+      add: [{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: proxy}, spec: {minAvailable: 1, selector: {}}}]
   breaks:
     - ConfigMap/cache: null
       add:
@@ -333,6 +415,10 @@ budget-counts-others:
           kind: PodDisruptionBudget
           metadata: {name: web}
           spec: {minAvailable: 1, selector: {matchLabels: {tier: web}}}
+    - of: apart
+      add:
+        - {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: redis}, spec: {maxUnavailable: 1, selector: {matchLabels: {app: redis}}}}
+        - {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: redis-replica}, spec: {template: {metadata: {labels: {app: redis}}, spec: {containers: [{name: redis, image: redis}]}}}}
   breaks:
     - ConfigMap/proxy metadata.name: cache-proxy
       Deployment/proxy spec.selector.matchLabels: {app: cache, part: proxy}

@@ -31,6 +31,10 @@ policy-bars-dns:
       NetworkPolicy/cache metadata.namespace: kube-system
       NetworkPolicy/cache spec.egress:
         - {to: [{podSelector: {}}]}
+    - each: [1053, 8053]
+      NetworkPolicy/cache spec.egress[1].ports: [{port: EACH, protocol: UDP}, {port: EACH}]
+    - StatefulSet/cache spec.template.spec.hostNetwork: true
+      NetworkPolicy/cache spec.egress: []
   breaks:
     - NetworkPolicy/cache spec.egress:
         - to:
@@ -56,6 +60,7 @@ policy-bars-dns:
                   - {podSelector: {matchLabels: {app: cache}}}
               - to:
                   - {namespaceSelector: {}, podSelector: {matchLabels: {app: proxy}}}
+    - NetworkPolicy/cache spec.egress[1].ports: [{port: 123, protocol: UDP}, {port: 443}]
   mutants:
     - NetworkPolicy/orders-redis-ha-network-policy spec.egress[2]: null
       NetworkPolicy/orders-redis-ha-network-policy spec.egress[1]: null
@@ -171,6 +176,16 @@ policy-bars-replication:
       NetworkPolicy/cache spec: {podSelector: {}, policyTypes: [Ingress]}
     - StatefulSet/cache spec.replicas: 1
       NetworkPolicy/cache spec: {podSelector: {}, policyTypes: [Ingress]}
+    - each: [{matchLabels: {team: core}}, {matchExpressions: [{key: team, operator: In, values: [core]}]}]
+      StatefulSet/cache metadata.namespace: known
+      NetworkPolicy/cache spec.ingress[0].from[0]: {namespaceSelector: EACH}
+      add: [{apiVersion: v1, kind: Namespace, metadata: {name: known, labels: {team: core}}}]
+    - StatefulSet/cache metadata.namespace: unknown
+      NetworkPolicy/cache spec.ingress[0].from[0]: {namespaceSelector: {matchExpressions: [{key: team, operator: Exists}]}}
+    - StatefulSet/cache spec.template.spec.containers[redis].ports: [{name: metrics, containerPort: 9121}, {containerPort: 6379}]
+      NetworkPolicy/cache spec.ingress[0].ports: [{port: 6379}]
+    - StatefulSet/cache spec.template.spec.containers[redis].ports: [{containerPort: 7000}]
+      NetworkPolicy/cache spec.ingress[0].ports: [{port: 7000}]
   breaks:
     - StatefulSet/cache metadata.namespace: clients-only
       NetworkPolicy/cache metadata.namespace: clients-only
@@ -380,6 +395,10 @@ policy-bars-replication:
           kind: NetworkPolicy
           metadata: {name: cache, namespace: one-member}
           spec: {podSelector: {matchLabels: {statefulset.kubernetes.io/pod-name: cache-2}}, policyTypes: [Ingress]}
+    - StatefulSet/cache metadata.namespace: cache
+      NetworkPolicy/cache spec.ingress[0].from[0]: {namespaceSelector: {matchExpressions: [{key: kubernetes.io/metadata.name, operator: In, values: [shop]}]}}
+    - each: [127.0.0.0/8, 169.254.0.0/16, 'fd00::1/128', 'fe80::/10']
+      NetworkPolicy/cache spec.ingress[0].from[0].ipBlock.cidr: EACH
   mutants:
     - NetworkPolicy/orders-redis-ha-network-policy spec.ingress[0]: null
     - NetworkPolicy/orders-redis-ha-network-policy spec.egress[0].ports[0].port: 6380
@@ -455,6 +474,12 @@ master-address-wrong:
     - ConfigMap/files data.'sentinel.conf'[redis-0.redis 6379]: $MASTER 6379
     - ConfigMap/files data.'sentinel.conf'[redis-0.redis 6379]: 10.96.0.10 6379
       Service/redis spec.clusterIP: 10.96.0.10
+    - ConfigMap/files data.'sentinel.conf'[redis-0.redis 6379]: first 6379
+      add: [{apiVersion: v1, kind: Service, metadata: {name: first}, spec: {selector: {statefulset.kubernetes.io/pod-name: redis-0}}}]
+    - ConfigMap/files data.'sentinel.conf'[redis-0.redis 6379]: 127.0.0.1 6379
+      StatefulSet/redis spec.replicas: 1
+    - ConfigMap/files data.'sentinel.conf'[redis-0.redis 6379]: 127.0.0.1 6379
+      StatefulSet/redis metadata.ownerReferences: [{apiVersion: databases.spotahome.com/v1, kind: RedisFailover, name: redis}]
   breaks:
     - ConfigMap/files data.'sentinel.conf'[redis-0.redis 6379]: redis-0.cache 6379
     - ConfigMap/files data.'sentinel.conf'[redis-0.redis 6379]: redis 6379
@@ -462,6 +487,13 @@ master-address-wrong:
     - ConfigMap/files data.'sentinel.conf'[redis-0.redis 6379]: 127.0.0.1 6379
     - ConfigMap/files data.'sentinel.conf'[redis-0.redis 6379]: 10.96.0.10 6379
     - ConfigMap/files data.'redis.sh'[redis-0.redis 6379]: redis-0.redis 6380
+    - each: [localhost, '::1']
+      ConfigMap/files data.'sentinel.conf'[redis-0.redis 6379]: EACH 6379
+      StatefulSet/redis spec.replicas: 2
+      StatefulSet/redis metadata.ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: files}]
+    - of: [members, services]
+      ConfigMap/cache data.'init.sh'[$master 6379]: cache-announce-0 26379
+      StatefulSet/cache-server spec.template.spec.containers[redis].args: [/scripts/redis.conf]
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'sentinel.conf'[port 26379]: |-
         port 26379
@@ -471,6 +503,10 @@ not-one-master:
   of: apart
   keeps:
     - StatefulSet/redis spec.template.spec.containers[redis].command: [sh, /unknown/start.sh]
+    - ConfigMap/files data.'redis.sh': null
+      StatefulSet/redis spec.template.spec.containers[redis].command: [redis-server, /data/from-the-image.conf]
+    - ConfigMap/files data.'redis.sh': null
+      StatefulSet/redis spec.template.spec.containers[redis].command: [sh, -c, '/opt/prepare.sh && redis-server /files/redis.conf']
   breaks:
     - StatefulSet/redis spec.template.spec.containers[redis].command: [redis-server, /files/redis.conf]
       ConfigMap/files data.'redis.sh': null
@@ -485,8 +521,10 @@ pod-addresses-outside:
     - Service/redis spec.type: NodePort
     - Service/sentinel spec.type: NodePort
       ConfigMap/files data.'redis.conf'[appendonly yes]: replica-announce-ip redis.example.com
+    - Service/sentinel spec: {type: NodePort, selector: {app: sentinel}, ports: [{name: metrics, port: 9121}]}
   breaks:
     - Service/sentinel spec.type: NodePort
+    - Service/sentinel spec.type: LoadBalancer
   mutants:
     - add:
         - {apiVersion: v1, kind: Service, metadata: {name: watch, namespace: other}, spec: {type: NodePort, selector: {app: watch}, ports: [{port: 26379}]}}

@@ -5,6 +5,15 @@ names-other-namespace:
     - ConfigMap/proxy data.'haproxy.cfg'[cache-0.cache.shop.svc]: cache.legacy.svc
     - ConfigMap/cache data.'sentinel.conf'[cache-0.cache.shop.svc]: other.legacy.svc
     - PrometheusRule/cache spec.groups[0].rules[0].expr: up{job="other",namespace="prod"} == 0
+    - ConfigMap/cache data.'settings.sh': "NAMESPACE=prod\nFULL_NAME=cache\nBY_NAME=false"
+    - ConfigMap/cache data.'settings.sh': "NAMESPACE=prod\nFULL_NAME=cache\nBY_NAME=true"
+      StatefulSet/cache spec.template.spec.containers[redis].env: [{name: POD_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}]
+    - ServiceMonitor/cache spec: {namespaceSelector: {matchNames: [prod]}, selector: {matchLabels: {app: other}}}
+    - ServiceMonitor/cache spec.namespaceSelector.matchNames: [prod]
+      ServiceMonitor/cache metadata.namespace: monitoring
+    - Certificate/cache spec: {secretName: other, dnsNames: [cache.prod.svc]}
+    - Certificate/cache spec.dnsNames: [cache.prod.svc]
+      Certificate/cache metadata.namespace: prod
   breaks:
     - ConfigMap/proxy data.'haproxy.cfg': |
         backend redis
@@ -19,6 +28,8 @@ names-other-namespace:
     - Certificate/cache spec.dnsNames: [cache, cache.prod.svc]
     - ServiceMonitor/cache spec.namespaceSelector.matchNames: [prod]
     - PrometheusRule/cache spec.groups[0].rules[0].expr: up{job="cache",namespace="prod"} == 0
+    - ConfigMap/cache data.'settings.sh': "NAMESPACE=prod\nFULL_NAME=cache\nBY_NAME=true"
+      StatefulSet/cache spec.template.spec.containers[redis].env: [{name: TZ, value: UTC}]
   mutants:
     - of: surrounded
       ServiceMonitor/cache-redis-ha spec.namespaceSelector: {matchNames: [prod]}

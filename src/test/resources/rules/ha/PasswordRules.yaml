@@ -90,6 +90,10 @@ master-auth-missing:
             volumeClaimTemplates:
               - metadata: {name: data}
                 spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}
+    - ConfigMap/cache data.'redis.conf'[requirepass replace-default-auth]: requirepass ""
+      ConfigMap/cache data.'redis.conf'[masterauth replace-default-auth]: null
+    - ConfigMap/cache data.'redis.conf'[masterauth replace-default-auth]: null
+      ConfigMap/cache data.'init.sh'[GROUP=mymaster]: redis-cli config set masterauth "$AUTH"
   breaks:
     - ConfigMap/cache data.'redis.conf'[masterauth replace-default-auth]: null
     - ConfigMap/cache data.'sentinel.conf'[sentinel auth-pass mymaster replace-default-auth]: null
@@ -108,6 +112,9 @@ literal-password:
       StatefulSet/cache-server spec.template.spec.initContainers[config].env[AUTH]: {name: AUTH, value: $(OTHER)}
     - StatefulSet/cache-server spec.template.spec.containers[redis].livenessProbe.exec.command[2]: 'redis-cli -a "$AUTH" ping | grep -e PONG -e LOADING -e MASTERDOWN'
     - of: proxies
+    - each: ['REDIS_PASSWORD=$AUTH', 'PASSWORD=changeme', 'GREETING=hunter2-hunter2', 'redis-cli -a "x$AUTH" ping', 'redis-cli -a changeme ping']
+      ConfigMap/cache data.'init.sh'[GROUP=mymaster]: EACH
+    - ConfigMap/cache data.'redis.conf'[save 900 1]: user shop on >${AUTH} allkeys +@all
   breaks:
     - ConfigMap/cache data.'redis.conf'[requirepass replace-default-auth]: requirepass hunter2-hunter2
     - ConfigMap/cache data.'sentinel.conf'[mymaster replace-default-auth]: mymaster hunter2-hunter2
@@ -119,6 +126,14 @@ literal-password:
     - of: proxies
       ConfigMap/proxy data.'haproxy.cfg'[send AUTH\ "${AUTH}"\r\n]: send "AUTH hunter2-hunter2\r\n"
       Deployment/proxy spec.template.spec.containers[haproxy].env: [{name: SENTINELAUTH, value: hunter2-hunter2}]
+    - each: [REDISCLI_AUTH, REDIS_PASSWORD, DB_PASSWD, MASTERAUTH, REQUIREPASS]
+      StatefulSet/cache-server spec.template.spec.containers[redis].env: [{name: EACH, value: hunter2-hunter2}]
+    - each: ['REDIS_PASSWORD="hunter2-hunter2"', export REDIS_PASS=hunter2-hunter2, redis-cli --pass hunter2-hunter2 ping]
+      ConfigMap/cache data.'init.sh'[GROUP=mymaster]: EACH
+    - ConfigMap/cache data.'redis.conf'[requirepass replace-default-auth]: requirepass ${WORD}
+      StatefulSet/cache-server spec.template.spec.initContainers[config].command: [sh, -c, WORD=hunter2-hunter2 /scripts/init.sh]
+    - ConfigMap/cache data.'redis.conf'[save 900 1]: user shop on >hunter2-hunter2 allkeys +@all
+    - ConfigMap/cache data.'sentinel.conf'[port 26379]: sentinel sentinel-pass hunter2-hunter2
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[tcp-check send-lf %[var(proc.AUTH)]]: 'tcp-check send AUTH\ Tr0ub4dor&3\r\n'
     - Deployment/orders-redis-ha-haproxy spec.template.spec.containers[haproxy].env[AUTH].value: Tr0ub4dor&3
@@ -145,9 +160,18 @@ password-not-expanded:
   keeps:
     - ConfigMap/cache data.'redis.conf'[requirepass replace-default-auth]: requirepass ${AUTH}
       ConfigMap/cache data.'init.sh'[GROUP=mymaster]: envsubst </scripts/redis.conf >/data/conf/redis.conf
+    - each: [eval, gomplate, dockerize, confd, perl, python3, 'sed s/\${AUTH}/x/', awk /requirepass/]
+      ConfigMap/cache data.'redis.conf'[requirepass replace-default-auth]: requirepass ${AUTH}
+      ConfigMap/cache data.'init.sh'[GROUP=mymaster]: cat /scripts/redis.conf | EACH >/data/conf/redis.conf
+    - ConfigMap/cache data.'redis.conf'[requirepass replace-default-auth]: requirepass ${AUTH}
+      ConfigMap/cache data.'init.sh'[GROUP=mymaster]: cp /scripts/redis.conf /data/conf/redis.conf
+      StatefulSet/cache-server spec.template.spec.initContainers[+]: {name: fill-in, image: own}
   breaks:
     - ConfigMap/cache data.'redis.conf'[requirepass replace-default-auth]: requirepass ${AUTH}
       ConfigMap/cache data.'init.sh'[GROUP=mymaster]: cp /scripts/redis.conf /data/conf/redis.conf
+    - ConfigMap/cache data.'redis.conf'[requirepass replace-default-auth]: requirepass ${AUTH}
+      ConfigMap/cache data.'init.sh'[GROUP=mymaster]: sed s/6379/7000/ /scripts/redis.conf >/data/conf/redis.conf
+    - ConfigMap/cache data.'init.sh'[GROUP=mymaster]: echo 'requirepass $AUTH' >>/data/conf/redis.conf
   mutants:
     - StatefulSet/orders-redis-ha-server spec.template.spec.containers[redis].args: [/data/conf/redis.conf, --masterauth, $PASSWORD]
     - StatefulSet/orders-redis-ha-server spec.template.spec.containers[redis].args: [/data/conf/redis.conf, --requirepass, "${PASSWORD}"]
@@ -157,6 +181,8 @@ haproxy-does-not-log-in:
   keeps:
     - ConfigMap/cache data.'redis.conf'[requirepass replace-default-auth]: null
       ConfigMap/proxy data.'haproxy.cfg'[tcp-check send AUTH\ "${AUTH}"\r\n]: null
+    - each: ['send-lf AUTH\ %[env(AUTH)]\r\n', send-binary 41555448, send-binary-lf 41555448]
+      ConfigMap/proxy data.'haproxy.cfg'[send AUTH\ "${AUTH}"\r\n]: EACH
   breaks:
     - ConfigMap/proxy data.'haproxy.cfg'[tcp-check send AUTH\ "${AUTH}"\r\n]: null
     - ConfigMap/cache data.'sentinel.conf'[port 26379]: |-

@@ -56,6 +56,8 @@ probes-leave-zombies:
       StatefulSet/cache spec.template.spec.containers[redis].readinessProbe.exec.command: [timeout, '5', redis-cli, ping]
     - StatefulSet/cache spec.template.spec.shareProcessNamespace: true
       StatefulSet/cache spec.template.spec.containers[redis].readinessProbe.exec.command: [timeout, '5', redis-cli, ping]
+    - StatefulSet/cache spec.template.spec.hostPID: true
+      StatefulSet/cache spec.template.spec.containers[redis].readinessProbe.exec.command: [timeout, '5', redis-cli, ping]
   breaks:
     - ConfigMap/scripts data.'ready.sh'[redis-cli ping | grep -q PONG]: '[ "$(ask localhost ping)" = PONG ]'
     - StatefulSet/cache spec.template.spec.containers[redis].image: registry.example/mirror/valkey:8.1-alpine3.22
@@ -72,6 +74,7 @@ probes-leave-zombies:
         - sh
         - -c
         - if timeout 5 redis-cli ping; then exit 0; fi; exit 1
+    - StatefulSet/cache spec.template.spec.containers[redis].livenessProbe: {exec: {command: [timeout, '5', redis-cli, ping]}}
   mutants:
     - StatefulSet/orders-redis-ha-server spec.template.spec.containers[redis].livenessProbe.exec.command:
         - timeout

@@ -6,6 +6,8 @@ directive-refused:
     - ConfigMap/cache data.'redis.conf'[save 900 1]: $SAVE
     - ConfigMap/cache data.'redis.conf'[save 900 1]: mymodule.depth 5
     - ConfigMap/cache data: {replica.conf: port = 5432}
+    - each: [maxmemory-clients 10%, port 65535, client-output-buffer-limit "pubsub 32mb 8mb 60"]
+      ConfigMap/cache data.'redis.conf'[save 900 1]: EACH
   breaks:
     - ConfigMap/cache data.'redis.conf'[maxmemory 500mb]: maxmemroy 700mb
     - ConfigMap/cache data.'redis.conf'[maxmemory 500mb]: maxmemory 700Mi
@@ -16,6 +18,10 @@ directive-refused:
         maxmemory-depth 5
     - ConfigMap/cache data.'sentinel.conf'[down-after-milliseconds mymaster]: down-after-milliseconds
     - ConfigMap/cache data.'sentinel.conf'[down-after-milliseconds]: down-after-miliseconds
+    - each: [appendonly true, maxmemory-policy allkeys-lur, port 65536, 'port 6379 # usual', notify-keyspace-events Q, gopher-enabled yes]
+      ConfigMap/cache data.'redis.conf'[save 900 1]: EACH
+    - each: [valkey.conf, redis-master.conf]
+      ConfigMap/cache data.'EACH': maxmemroy 700mb
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'redis.conf'[maxmemory 3gb]: maxmemory 3Gi
     - ConfigMap/orders-redis-ha-configmap data.'sentinel.conf'[parallel-syncs]: paralel-syncs
@@ -45,6 +51,9 @@ min-replicas-above-members:
 
 min-replicas-need-all:
   of: members
+  keeps:
+    - ConfigMap/cache data.'redis.conf'[min-replicas-to-write 1]: min-replicas-to-write 0
+      StatefulSet/cache-server spec.replicas: 1
   breaks:
     - ConfigMap/cache data.'redis.conf'[min-replicas-to-write 1]: min-replicas-to-write 2
     - StatefulSet/cache-server spec.replicas: 2
@@ -56,6 +65,7 @@ min-replicas-max-lag:
   keeps:
     - ConfigMap/cache data.'redis.conf'[min-replicas-to-write 1]: min-replicas-to-write 0
       ConfigMap/cache data.'redis.conf'[min-replicas-max-lag 5]: min-replicas-max-lag 10
+    - ConfigMap/cache data.'redis.conf'[min-replicas-max-lag 5]: min-replicas-max-lag 0
   breaks:
     - ConfigMap/cache data.'redis.conf'[min-replicas-max-lag 5]: min-replicas-max-lag 10
     - ConfigMap/cache data.'redis.conf'[min-replicas-max-lag 5]: min-replicas-max-lag 1
@@ -69,6 +79,7 @@ maxmemory-unset:
   keeps:
     - ConfigMap/cache data.'redis.conf'[maxmemory 500mb]: null
       StatefulSet/cache-server spec.template.spec.containers[redis].resources.limits: {cpu: 1}
+    - ConfigMap/cache data.'redis.conf'[maxmemory 500mb]: include /data/memory.conf
   breaks:
     - ConfigMap/cache data.'redis.conf'[maxmemory 500mb]: null
     - ConfigMap/cache data.'redis.conf'[maxmemory 500mb]: maxmemory 0
@@ -82,6 +93,9 @@ maxmemory-above-limit:
   of: members
   keeps:
     - StatefulSet/cache-server spec.template.spec.containers[redis].resources.limits: {cpu: 1}
+    - ConfigMap/cache data.'redis.conf'[save 900 1]: save ""
+      StatefulSet/cache-server spec.volumeClaimTemplates: null
+      StatefulSet/cache-server spec.template.spec.volumes[+]: {name: data, emptyDir: {medium: Memory}}
   breaks:
     - ConfigMap/cache data.'redis.conf'[maxmemory 500mb]: maxmemory 1gb
     - ConfigMap/cache data.'redis.conf'[maxmemory 500mb]: maxmemory 900mb
@@ -90,6 +104,9 @@ maxmemory-above-limit:
       StatefulSet/cache-server spec.template.spec.containers[redis].resources.limits.memory: 600Mi
     - ConfigMap/cache data.'redis.conf'[maxmemory 500mb]: maxmemory 2000000000
     - StatefulSet/cache-server spec.volumeClaimTemplates: null
+      StatefulSet/cache-server spec.template.spec.volumes[+]: {name: data, emptyDir: {medium: Memory}}
+    - ConfigMap/cache data.'redis.conf'[maxmemory 500mb]: "maxmemory 250mb\nappendonly yes"
+      StatefulSet/cache-server spec.volumeClaimTemplates: null
       StatefulSet/cache-server spec.template.spec.volumes[+]: {name: data, emptyDir: {medium: Memory}}
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'redis.conf'[maxmemory 3gb]: maxmemory 4gb
@@ -104,6 +121,10 @@ volume-too-small:
     - StatefulSet/cache-server spec.volumeClaimTemplates[0].spec.resources.requests.storage: 499Mi
     - StatefulSet/cache-server spec.volumeClaimTemplates: null
       StatefulSet/cache-server spec.template.spec.volumes[+]: {name: data, emptyDir: {sizeLimit: 100Mi}}
+    # The innermost mount holds the data.
+    - ConfigMap/cache data.'redis.conf'[dir /data]: dir /data/dumps
+      StatefulSet/cache-server spec.template.spec.containers[redis].volumeMounts[+]: {name: dumps, mountPath: /data/dumps}
+      StatefulSet/cache-server spec.template.spec.volumes[+]: {name: dumps, emptyDir: {sizeLimit: 100Mi}}
   mutants:
     - StatefulSet/orders-redis-ha-server spec.volumeClaimTemplates[0].spec.resources.requests.storage: 2Gi
 
@@ -111,6 +132,17 @@ replica-never-promoted:
   of: members
   keeps:
     - ConfigMap/cache data.'redis.conf'[save 900 1]: replica-priority 50
+    - each:
+        - "if [ $INDEX = 2 ]; then\n  echo 'replica-priority 0' >>/data/conf/redis.conf\nfi"
+        - "case $INDEX in 2)\n  echo 'replica-priority 0' >>/data/conf/redis.conf\nesac"
+        - "[ $INDEX = 2 ] && echo 'replica-priority 0' >>/data/conf/redis.conf"
+        - "demote() {\n  [ $INDEX = 2 ] || return\n  echo 'replica-priority 0' >>/data/conf/redis.conf\n}\ndemote"
+        - "demote() {\n  echo 'replica-priority 0' >>/data/conf/redis.conf\n}\nif [ $INDEX = 2 ]; then demote; fi"
+        - "unused() {\n  echo 'replica-priority 0' >>/data/conf/redis.conf\n}"
+        - NEVER_MASTER=" 2 "
+      ConfigMap/cache data.'init.sh'[GROUP=mymaster]: EACH
+    - StatefulSet/cache-server spec.replicas: 1
+      ConfigMap/cache data.'init.sh'[GROUP=mymaster]: NEVER_MASTER=" "
   breaks:
     - ConfigMap/cache data.'redis.conf'[save 900 1]: replica-priority 0
     - ConfigMap/cache data.'redis.conf'[save 900 1]: slave-priority 0
@@ -120,6 +152,13 @@ replica-never-promoted:
         - -c
         - exec redis-server /data/conf/redis.conf --replica-priority 0
       StatefulSet/cache-server spec.template.spec.containers[redis].args: null
+    - each:
+        - "if [ -f /data/x ]; then\n  rm /data/x\nfi\necho 'replica-priority 0' >>/data/conf/redis.conf"
+        - "demote() {\n  echo 'replica-priority 0' >>/data/conf/redis.conf\n}\ndemote"
+        - "on_start() {\n  echo 'replica-priority 0' >>/data/conf/redis.conf\n}\non_$event"
+        - "unused() { :; }\necho 'replica-priority 0' >>/data/conf/redis.conf"
+        - NEVER_MASTER=" 1 2 "
+      ConfigMap/cache data.'init.sh'[GROUP=mymaster]: EACH
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'redis.conf'[appendonly yes]: |-
         appendonly yes
@@ -132,11 +171,18 @@ redis-bound-to-loopback:
   of: members
   keeps:
     - ConfigMap/cache data.'redis.conf'[bind * -::*]: bind 127.0.0.1 10.0.0.1
+    - each: [requirepass replace-me, user shop on >replace-me, aclfile /data/users.acl, protected-mode no]
+      ConfigMap/cache data.'sentinel.conf'[port 26379]: "protected-mode yes\nEACH"
+    - ConfigMap/cache data.'sentinel.conf'[port 26379]: "protected-mode yes\nbind 0.0.0.0"
+      StatefulSet/cache-server spec.template.spec.containers[sentinel].image: redis:6.2
   breaks:
     - ConfigMap/cache data.'redis.conf'[bind * -::*]: bind 127.0.0.1 -::1
     - ConfigMap/cache data.'sentinel.conf'[port 26379]: |-
         port 26379
         bind localhost
+    - ConfigMap/cache data.'sentinel.conf'[port 26379]: "protected-mode yes\nbind 0.0.0.0"
+    - ConfigMap/cache data.'sentinel.conf'[port 26379]: protected-mode yes
+      StatefulSet/cache-server spec.template.spec.containers[sentinel].image: redis:6.2
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'redis.conf'[port 6379]: |-
         port 6379
@@ -151,6 +197,8 @@ slow-first-copy:
     - ConfigMap/cache data.'redis.conf'[repl-diskless-sync-delay 0]: |-
         repl-diskless-sync-delay 5
         repl-diskless-sync no
+    - ConfigMap/cache data.'redis.conf'[repl-diskless-sync-delay 0]: null
+      StatefulSet/cache-server spec.replicas: 1
   breaks:
     - ConfigMap/cache data.'redis.conf'[repl-diskless-sync-delay 0]: repl-diskless-sync-delay 5
     - ConfigMap/cache data.'redis.conf'[repl-diskless-sync-delay 0]: null
@@ -165,9 +213,14 @@ sentinel-command-disabled:
       ConfigMap/cache data.'sentinel.conf'[port 26379]: |-
         port 26379
         sentinel rename-command mymaster CONFIG secret
+    - ConfigMap/cache data.'redis.conf'[rename-command FLUSHALL]: rename-command ACL
   breaks:
     - ConfigMap/cache data.'redis.conf'[rename-command FLUSHALL]: rename-command CONFIG
     - ConfigMap/cache data.'redis.conf'[rename-command FLUSHALL ""]: rename-command SLAVEOF secret-slaveof
+    - each: [INFO, PING, MULTI, EXEC, PUBLISH, SUBSCRIBE, CLIENT, PSYNC, REPLCONF]
+      ConfigMap/cache data.'redis.conf'[rename-command FLUSHALL]: rename-command EACH
+    - ConfigMap/cache data.'redis.conf'[rename-command FLUSHALL]: rename-command ACL
+      ConfigMap/cache data.'init.sh'[GROUP=mymaster]: redis-cli acl setuser default ">$AUTH"
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'redis.conf'[rename-command FLUSHDB ""]: rename-command config ""
     - ConfigMap/orders-redis-ha-configmap data.'redis.conf'[rename-command FLUSHALL ""]: rename-command CLIENT b8407ac
@@ -191,6 +244,8 @@ persistence-without-start-guard:
         appendonly yes
     - ConfigMap/cache data.'redis.conf'[save 900 1]: save ""
       StatefulSet/cache-server spec.replicas: 1
+    - ConfigMap/cache data.'redis.conf'[save 900 1]: save ""
+      StatefulSet/cache-server spec.template.spec.containers[redis].command: [/opt/start.sh]
   breaks:
     - ConfigMap/cache data.'redis.conf'[save 900 1]: save ""
     - StatefulSet/cache-server spec.template.spec.volumes[+]: {name: data, emptyDir: {}}

@@ -1,5 +1,8 @@
 quorum-not-majority:
   of: members
+  keeps:
+    - StatefulSet/cache-server spec.replicas: 5
+      ConfigMap/cache data.'init.sh'[6379 2"]: 6379 3"
   breaks:
     - ConfigMap/cache data.'init.sh'[6379 2"]: 6379 1"
     - ConfigMap/cache data.'init.sh'[6379 2"]: 6379 3"
@@ -12,6 +15,14 @@ quorum-not-majority:
     - ConfigMap/cache data.'sentinel.conf'[port 26379]: |-
         port 26379
         sentinel monitor mymaster 10.96.0.10 6379 1
+    - StatefulSet/cache-server spec.replicas: 5
+    - ConfigMap/cache data.'init.sh'[6379 2"]: 6379 0"
+    - ConfigMap/cache data.'init.sh'[6379 2"]: 6379 $QUORUM"
+      StatefulSet/cache-server spec.template.spec.containers[sentinel].env: [{name: QUORUM, value: '1'}]
+    - ConfigMap/cache data.'init.sh'[6379 2"]: 6379 ${QUORUM:-1}"
+    - ConfigMap/cache data.'init.sh': "#!/bin/sh\ncat <<END >/data/conf/sentinel.conf\nsentinel monitor mymaster $master 6379 1\nEND\n"
+    - of: apart
+      StatefulSet/sentinel spec.template.spec.containers[sentinel]: {name: sentinel, image: bitnami/redis-sentinel, env: [{name: REDIS_SENTINEL_QUORUM, value: '1'}]}
   mutants:
     - ConfigMap/orders-redis-ha-scripts-guard data.'sentinel_conf.sh'[sentinel monitor $GROUP $master $MONITORED_PORT $QUORUM]: sentinel monitor $GROUP $master 6379 1
     - ConfigMap/orders-redis-ha-scripts-guard data.'sentinel_conf.sh'[sentinel monitor $GROUP $master $MONITORED_PORT $QUORUM]: sentinel monitor $GROUP $master 6379 4
@@ -35,6 +46,7 @@ sentinel-down-after:
         GROUP=mymaster
         echo "sentinel monitor $GROUP $master 6379 2" >/data/conf/sentinel.conf
         echo "sentinel down-after-milliseconds $GROUP 1000" >>/data/conf/sentinel.conf
+    - ConfigMap/cache data.'sentinel.conf'[mymaster 5000]: mymaster 2000
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'sentinel.conf'[down-after-milliseconds orders 5000]: down-after-milliseconds orders 1000
     - ConfigMap/orders-redis-ha-configmap data.'sentinel.conf'[down-after-milliseconds orders 5000]: down-after-milliseconds orders 5
@@ -57,14 +69,18 @@ sentinel-failover-timeout:
     - ConfigMap/cache data.'sentinel.conf'[mymaster 30000]: mymaster 10000
     - ConfigMap/cache data.'sentinel.conf'[mymaster 30000]: mymaster 180000
     - ConfigMap/cache data.'sentinel.conf'[sentinel failover-timeout mymaster 30000]: null
+    - ConfigMap/cache data.'sentinel.conf'[port 26379]: "sentinel down-after-milliseconds other 90000"
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'sentinel.conf'[failover-timeout orders 30000]: failover-timeout orders 5000
     - ConfigMap/orders-redis-ha-configmap data.'sentinel.conf'[sentinel failover-timeout orders 30000]: null
 
 sentinel-parallel-syncs:
   of: members
+  keeps:
+    - StatefulSet/cache-server spec.replicas: 2
   breaks:
     - ConfigMap/cache data.'sentinel.conf'[mymaster 1]: mymaster 5
+    - ConfigMap/cache data.'sentinel.conf'[mymaster 1]: mymaster 2
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'sentinel.conf'[parallel-syncs orders 1]: parallel-syncs orders 2
 
@@ -81,6 +97,9 @@ sentinel-id-twice:
               spec:
                 initContainers: [{name: config, env: [{name: SENTINEL_ID_0, value: ID-second}]}]
                 containers: [{name: redis, command: [redis-server]}, {name: sentinel, command: [redis-sentinel]}]
+    - ConfigMap/cache data.'sentinel.conf'[port 26379]: sentinel myid $ID
+    - ConfigMap/cache data.'sentinel.conf'[port 26379]: sentinel myid 0123456789012345678901234567890123456789
+      StatefulSet/cache-server spec.replicas: 1
   breaks:
     - StatefulSet/cache-server spec.template.spec.initContainers[config].env[+]: {name: SENTINEL_ID_1, value: ID-first}
     - add:
@@ -102,6 +121,7 @@ sentinel-id-twice:
               spec:
                 initContainers: [{name: config, env: [{name: SENTINEL_ID_0, value: ID-first}, {name: SENTINEL_ID_1, value: ID-first-1}]}]
                 containers: [{name: redis, command: [redis-server]}, {name: sentinel, command: [redis-sentinel]}]
+    - ConfigMap/cache data.'sentinel.conf'[port 26379]: sentinel myid 0123456789012345678901234567890123456789
   mutants:
     - add:
         - apiVersion: apps/v1
@@ -130,6 +150,8 @@ sentinel-keeps-old-votes:
     - StatefulSet/cache-server spec.template.spec.containers[sentinel].image: valkey/valkey:9.0.8-alpine
     - StatefulSet/cache-server spec.template.spec.containers[sentinel].image: valkey/valkey:8.1
     - StatefulSet/cache-server spec.template.spec.containers[sentinel].image: redis:9.1
+    - StatefulSet/cache-server spec.template.spec.containers[sentinel].image: valkey/valkey:9.1.0
+      StatefulSet/cache-server spec.replicas: 1
   breaks:
     - StatefulSet/cache-server spec.template.spec.containers[sentinel].image: valkey/valkey:9.1.0
     - StatefulSet/cache-server spec.template.spec.containers[sentinel].image: valkey/valkey:9-alpine
@@ -150,11 +172,17 @@ group-name-differs:
       ConfigMap/cache data.'init.sh'[GROUP=mymaster]: GROUP=orders
       ConfigMap/cache data.'hand-over.sh'[failover mymaster]: failover orders
       ConfigMap/proxy data.'haproxy.cfg'[get-master-addr-by-name\ mymaster\r\nQUIT\r\n]: get-master-addr-by-name\ orders\r\nQUIT\r\n
+    - StatefulSet/cache-server metadata.namespace: cache
+      add: [{apiVersion: v1, kind: Pod, metadata: {name: shop, namespace: shop}, spec: {containers: [{name: shop, env: [{name: REDIS_MASTER_NAME, value: other}]}]}}]
   breaks:
     - ConfigMap/cache data.'init.sh'[GROUP=mymaster]: GROUP=orders
     - ConfigMap/proxy data.'haproxy.cfg'[get-master-addr-by-name\ mymaster]: get-master-addr-by-name\ cache
     - ConfigMap/cache data.'sentinel.conf'[down-after-milliseconds mymaster]: down-after-milliseconds cache
     - ConfigMap/cache data.'hand-over.sh'[failover mymaster]: failover master
+    - each: [REDIS_MASTER_NAME, VALKEY_MASTER_SET, SENTINEL_MASTER_GROUP, SPRING_REDIS_SENTINEL_MASTER, REDIS_SENTINEL_SERVICE]
+      add: [{apiVersion: v1, kind: Pod, metadata: {name: shop}, spec: {containers: [{name: shop, env: [{name: EACH, value: other}]}]}}]
+    - each: [master, replicas, slaves, sentinels, get-master-addr-by-name, reset]
+      ConfigMap/cache data.'hand-over.sh'[sentinel failover mymaster]: SENTINEL EACH other
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'sentinel.conf'[sentinel parallel-syncs orders]: sentinel parallel-syncs mymaster
     - ConfigMap/orders-redis-ha-configmap data.'settings.sh'[GROUP=orders]: GROUP=mymaster
@@ -415,6 +443,10 @@ sentinel-cannot-save:
     - StatefulSet/sentinel spec.template.spec.containers[sentinel].command[1]: /files/sentinel.conf
       StatefulSet/sentinel spec.template.spec.containers[sentinel].volumeMounts[+]: {name: files, mountPath: /files}
     - StatefulSet/sentinel spec.template.spec.containers[sentinel].volumeMounts[0].readOnly: true
+    - each: [secret, projected, downwardAPI]
+      StatefulSet/sentinel spec.volumeClaimTemplates: null
+      StatefulSet/sentinel spec.template.spec.volumes[+]: {name: data, EACH: {}}
+    - StatefulSet/sentinel spec.template.spec.containers[sentinel]: {name: sentinel, image: bitnami/redis-sentinel, args: [/files/sentinel.conf], volumeMounts: [{name: files, mountPath: /files}]}
   mutants:
     - StatefulSet/orders-redis-ha-server spec.template.spec.containers[sentinel].command: [redis-sentinel, --port, '26379']
       StatefulSet/orders-redis-ha-server spec.template.spec.containers[sentinel].args: null

@@ -296,6 +296,9 @@ haproxy-speaks-plainly:
         port 0
         tls-port 26379
       ConfigMap/proxy data.'haproxy.cfg'[default-server fall 1 rise 1]: default-server fall 1 rise 1 ssl verify required ca-file /tls/ca.crt
+    - ConfigMap/cache data.'sentinel.conf'[port 26379]: "port 26379\ntls-port 26380"
+    - ConfigMap/cache data.'sentinel.conf'[port 26379]: "port 0\ntls-port 26379"
+      ConfigMap/proxy data.'haproxy.cfg'[default-server fall 1 rise 1]: default-server fall 1 rise 1 check-ssl
   breaks:
     - ConfigMap/cache data.'sentinel.conf'[port 26379]: |-
         port 0
@@ -317,6 +320,8 @@ certificate-lacks-addresses:
       StatefulSet/cache spec.template.spec.volumes[+]: {name: tls, secret: {secretName: tls}}
       add:
         - {apiVersion: cert-manager.io/v1, kind: Certificate, metadata: {name: cache}, spec: {secretName: tls, ipAddresses: [10.96.0.10]}}
+    - ConfigMap/cache data.'sentinel.conf': tls-replication yes
+      ConfigMap/cache data.'start.sh': redis-cli -p 26379 sentinel config set announce-hostnames yes
   breaks:
     - ConfigMap/cache data.'sentinel.conf': tls-replication yes
     - ConfigMap/cache data.'sentinel.conf': tls-replication yes
