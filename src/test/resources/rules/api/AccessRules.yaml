@@ -70,6 +70,11 @@ binding-leads-nowhere:
       kind: ClusterRoleBinding
       metadata: {name: operator}
       roleRef: {kind: ClusterRole, name: prometheus-operator}
+  keeps:
+    - each: [cluster-admin, admin, edit]
+      ClusterRole/views metadata.name: EACHs
+      ClusterRoleBinding/viewers roleRef.name: EACH
+    - RoleBinding/cache roleRef.name: extension-apiserver-authentication-reader
   breaks:
     - RoleBinding/cache roleRef.name: cache-redisha1
       RoleBinding/cache subjects: [{kind: ServiceAccount, name: cache-redis-hq}]
@@ -125,11 +130,15 @@ permission-for-nothing:
         - {apiGroups: ['', apps], resources: [pods, pods/log, deployments], verbs: [get, use, '*']}
         - {apiGroups: [example.org], resources: [pod, jobs], verbs: [approve]}
         - {nonResourceURLs: [/metrics], verbs: [put]}
+  keeps:
+    - rules: [{apiGroups: [batch], resources: [jobs, cronjobs], verbs: [get, list, watch, create, update, patch, delete, deletecollection]}]
   breaks:
     - ClusterRole/cache rules:
         - {apiGroups: [v1, apps/v1], resources: [pods], verbs: [get]}
         - {apiGroups: [''], resources: [pod, Secrets], verbs: [lists, GET]}
         - {apiGroups: [''], resources: [deployments/scale], verbs: [get]}
+    - rules: [{apiGroups: [apps], resources: [services, endpoints, configmaps, nodes, namespaces, events, serviceaccounts, persistentvolumeclaims, cronjobs], verbs: [get]}]
+    - rules: [{apiGroups: [batch], resources: [statefulsets, daemonsets, replicasets], verbs: [get]}]
   mutants:
     - of: surrounded
       Role/cache-redis-ha rules[0].apiGroups: [v1]

@@ -15,6 +15,7 @@ autoscaler-bounds:
       spec.minReplicas: 5
     - metadata.name: zero
       spec.minReplicas: 0
+    - spec.maxReplicas: 1
   mutants:
     - of: surrounded
       HorizontalPodAutoscaler/insight spec.minReplicas: 5
@@ -34,6 +35,10 @@ autoscaler-target:
       kind: HorizontalPodAutoscaler
       metadata: {name: foreign}
       spec: {maxReplicas: 5, scaleTargetRef: {apiVersion: argoproj.io/v1alpha1, kind: Rollout, name: haproxy}}
+  keeps:
+    - Deployment/haproxy metadata: {name: haproxi, namespace: blog}
+      HorizontalPodAutoscaler/haproxy metadata.namespace: shop
+    - HorizontalPodAutoscaler/foreign spec.scaleTargetRef: {apiVersion: example.org/v1, kind: Deployments, name: other}
   breaks:
     - HorizontalPodAutoscaler/haproxy spec.scaleTargetRef.name: haproxi
       HorizontalPodAutoscaler/haproxy metadata.name: typo

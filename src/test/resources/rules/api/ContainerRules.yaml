@@ -55,6 +55,8 @@ bad-image:
           - {name: c8, image: 'EXAMPLE.com/redis'}
           - {name: c9, image: 'redis:8.2'}
         volumes: [{name: model, image: {reference: redis}}]
+    - metadata.annotations: {image.openshift.io/triggers: '[]'}
+      spec.template.spec.containers[redis].image: ' '
   breaks:
     - spec.template.spec:
         containers:
@@ -72,6 +74,9 @@ bad-image:
           - {name: c11, image: ':8.2'}
           - {name: c12, image: 'redis/_x'}
         volumes: [{name: model, image: {reference: 'redis:'}}]
+    - metadata.annotations: {image.openshift.io/triggers: '[]'}
+      spec.template.spec.containers[redis].image: 'redis:'
+    - spec.template.spec.containers[redis].image: ' '
   mutants:
     - StatefulSet/orders-redis-ha-server spec.template.spec.containers[redis].image: 'public.ecr.aws/docker/library/redis:'
     - Deployment/orders-redis-ha-haproxy spec.template.spec.initContainers[config-init].image: docker://haproxy:3.3

@@ -121,5 +121,7 @@ data-too-large:
     - grow: {data.one: 524288, data.two: 524288}
   breaks:
     - grow: {data.one: 524288, data.two: 524289}
+    - binaryData: {dump: UkVE}
+      grow: {data.one: 524288, data.two: 524286}
   mutants:
     - grow: {ConfigMap/orders-redis-ha-configmap data.'redis.conf': 1048577}

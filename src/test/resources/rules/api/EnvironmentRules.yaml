@@ -6,6 +6,7 @@ bad-env-name:
           image: redis:8.2-alpine
           env: [{name: 1 A!, value: x}, {name: REDIS_HOST, value: x}]
           envFrom: [{prefix: REDIS_, secretRef: {name: auth}}]
+    - spec.template.spec.containers[redis].envFrom: [{prefix: '', secretRef: {name: auth}}]
   breaks:
     - spec.template.spec.containers:
         - name: redis
@@ -113,6 +114,10 @@ bad-field-reference:
             sources:
               - downwardAPI:
                   items: [{path: ip, fieldRef: {fieldPath: metadata.annotations}}]
+    - each: [metadata.name, metadata.namespace, metadata.uid, spec.nodeName, spec.host, spec.serviceAccountName, status.hostIP, status.hostIPs, status.podIPs, "metadata.annotations['team']"]
+      spec.template.spec.containers[redis].env: [{name: FIELD, valueFrom: {fieldRef: {fieldPath: EACH}}}]
+    - each: [metadata.name, metadata.namespace, metadata.uid]
+      spec.template.spec.volumes: [{name: info, downwardAPI: {items: [{path: field, fieldRef: {fieldPath: EACH}}]}}]
   breaks:
     - spec.template.spec.containers[redis].env:
         - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIp}}}
@@ -140,6 +145,8 @@ bad-resource-reference:
         - name: info
           downwardAPI:
             items: [{path: mem, resourceFieldRef: {containerName: redis, resource: requests.hugepages-2Mi}}]
+    - each: [1, 1k, 1M, 1Ki, 1Gi]
+      spec.template.spec.containers[redis].env: [{name: DISK, valueFrom: {resourceFieldRef: {resource: limits.ephemeral-storage, divisor: EACH}}}]
   breaks:
     - spec.template.spec.containers[redis].env:
         - {name: MAX, valueFrom: {resourceFieldRef: {resource: limits.memory, divisor: 10Mi}}}

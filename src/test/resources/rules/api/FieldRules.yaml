@@ -18,5 +18,10 @@ contradicting-fields:
     - Job/import spec.podFailurePolicy.rules[0].onExitCodes: null
     - Pod/desk spec.hostPID: true
       Pod/desk spec.containers[0].securityContext: {runAsUser: 1000}
+    - each: [{hostIPC: true}, {hostUsers: true}, {securityContext: {runAsGroup: 1, fsGroup: 1, seccompProfile: {type: RuntimeDefault}}}]
+      Pod/desk spec: EACH
+      Pod/desk spec.os: {name: windows}
+    - Pod/desk spec.containers[0].securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
+    - Pod/desk spec: {hostnameOverride: desk, setHostnameAsFQDN: true}
   mutants:
     - Deployment/orders-redis-ha-haproxy spec.template.spec.os: {name: windows}

@@ -142,6 +142,10 @@ bad-selector:
               podAffinityTerm:
                 topologyKey: kubernetes.io/hostname
                 labelSelector: {matchExpressions: [{key: app, operator: In, values: []}]}
+    - each: [StatefulSet, Deployment, DaemonSet, ReplicaSet, Job, PersistentVolumeClaim, ServiceMonitor, PodMonitor]
+      kind: EACH
+      spec.selector: {matchExpressions: [{key: app, operator: NotIn, values: [my cache]}]}
+    - spec.selector: {matchExpressions: [{key: app, operator: NotIn}, {key: app, operator: DoesNotExist, values: [cache]}]}
   mutants:
     - NetworkPolicy/orders-redis-ha-haproxy-network-policy spec.ingress[1].from[0].namespaceSelector.matchLabels.uses-redis: orders & carts
     - PodDisruptionBudget/orders-redis-ha-haproxy-pdb spec.selector.matchExpressions: [{key: app, operator: In}]
@@ -177,6 +181,8 @@ selector-misses-template:
             template:
               metadata: {labels: {app: cache}}
               spec: {containers: [{name: redis, image: redis:8.2-alpine}]}
+    - kind: Job
+      spec.template.metadata.labels: null
   breaks:
     - spec.template.metadata.labels.app: cash
     - add:
@@ -189,6 +195,9 @@ selector-misses-template:
             template:
               metadata: {labels: {app: cache}}
               spec: {containers: [{name: redis, image: redis:8.2-alpine}]}
+    - each: [DaemonSet, ReplicaSet]
+      kind: EACH
+      spec.template.metadata.labels.app: cash
   mutants:
     - StatefulSet/orders-redis-ha-server spec.selector.matchLabels.app: redis
     - Deployment/orders-redis-ha-haproxy spec.template.metadata.labels.component: null

@@ -56,6 +56,8 @@ monitor-port-missing:
       kind: Service
       metadata: {name: cache, namespace: data, labels: {app: redis-ha}}
       spec: {ports: [{name: redis, port: 6379}, {name: exporter, port: 9121}]}
+  keeps:
+    - ServiceMonitor/cache spec: {namespaceSelector: {any: true}, selector: {matchExpressions: [{key: app, operator: In, values: [shop]}]}, endpoints: [{port: http}]}
   breaks:
     - ServiceMonitor/cache spec.endpoints: [{port: metrics}]
       ServiceMonitor/others: null

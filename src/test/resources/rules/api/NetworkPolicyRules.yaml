@@ -48,6 +48,8 @@ bad-policy-port:
       podSelector: {}
       ingress:
         - {ports: [{port: 6379}, {port: redis}, {protocol: UDP}, {port: 6370, endPort: 6379}]}
+  keeps:
+    - spec.ingress[0].ports: [{port: 65535, endPort: 65535}]
   breaks:
     - spec.ingress[0].ports:
         - {port: '6379'}
@@ -67,6 +69,9 @@ network-policy-selects-nothing:
       spec: {podSelector: {matchLabels: {app: cache}}}
     - {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny-all}, spec: {podSelector: {}}}
     - stateful-set
+  keeps:
+    - NetworkPolicy/cache metadata.labels: {heritage: redisha, app: cache-test}
+      NetworkPolicy/cache spec.podSelector.matchLabels.app: cache-test
   breaks:
     - NetworkPolicy/cache spec.podSelector.matchLabels.app: cach
       NetworkPolicy/deny-all spec.podSelector.matchLabels: {tier: web}
@@ -130,12 +135,17 @@ policy-port-undeclared:
           spec:
             containers:
               - {name: redis, ports: [{name: redis, containerPort: 6379}]}
+  keeps:
+    - NetworkPolicy/cache spec.ingress[0].ports: [{port: 4143}, {port: metrics}]
+      StatefulSet/cache spec.template.metadata.annotations: {linkerd.io/inject: enabled}
   breaks:
     - NetworkPolicy/cache spec.ingress[0].ports: [{port: 6380}]
       NetworkPolicy/cache spec.egress:
         - to:
             - {podSelector: {matchLabels: {app: redis-ha}}}
           ports: [{port: 6379}, {port: 16379}]
+    - NetworkPolicy/cache spec.ingress[0].ports: [{port: 4143}]
+      StatefulSet/cache spec.template.metadata.annotations: {team: shop}
   mutants:
     - NetworkPolicy/orders-redis-ha-network-policy spec.ingress[0].ports[0].port: 6380
 

@@ -52,6 +52,13 @@ bad-object-name:
           metadata:
             name: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa
           data: {redis.conf: 'port 6379'}
+    - each: [Secret, ServiceAccount, Deployment, DaemonSet, ReplicaSet, Job, Pod, NetworkPolicy, Ingress, PersistentVolume, PersistentVolumeClaim, HorizontalPodAutoscaler, ServiceMonitor, PodMonitor, PrometheusRule]
+      kind: EACH
+      metadata.name: My_Cache
+    - each: [RoleBinding, ClusterRole, ClusterRoleBinding, PodDisruptionBudget]
+      kind: EACH
+      metadata.name: my/cache
+    - add: [{apiVersion: cert-manager.io/v1, kind: Certificate, metadata: {name: My_Cache}}]
   mutants:
     - ConfigMap/orders-redis-ha-configmap metadata.name: Orders_Config
     - kube: 35
@@ -94,6 +101,8 @@ namespace-of-cluster-object:
     - {apiVersion: v1, kind: ConfigMap, metadata: {name: cache, namespace: cache}, data: {redis.conf: 'port 6379'}}
   breaks:
     - ClusterRole/cache-nodes metadata.namespace: cache
+    - each: [Namespace, ClusterRoleBinding, PersistentVolume, StorageClass, PriorityClass, RuntimeClass, IngressClass, CustomResourceDefinition]
+      ConfigMap/cache kind: EACH
   mutants:
     - of: surrounded
       ClusterRole/insight-nodes metadata.namespace: data

@@ -159,5 +159,8 @@ template-ends:
             template:
               metadata: {labels: {app: cache}}
               spec: {activeDeadlineSeconds: 600, containers: [{name: redis, image: redis:8.2-alpine}]}
+    - each: [DaemonSet, ReplicaSet]
+      kind: EACH
+      spec.template.spec.restartPolicy: Never
   mutants:
     - StatefulSet/orders-redis-ha-server spec.template.spec.restartPolicy: OnFailure

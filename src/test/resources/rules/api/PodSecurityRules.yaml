@@ -6,6 +6,7 @@ bad-user-id:
           spec:
             securityContext: {fsGroup: 0, runAsGroup: 1000, supplementalGroups: [1000]}
             containers: [{name: redis, securityContext: {runAsUser: 2147483647}}]
+    - spec.template.spec.securityContext.supplementalGroups: [0]
   breaks:
     - spec:
         template:
@@ -175,6 +176,8 @@ host-namespace-conflict:
             template:
               metadata: {labels: {app: cache}}
               spec: {shareProcessNamespace: true, hostPID: true, containers: [{name: redis, image: redis:8.2-alpine}]}
+    - spec.template.spec.hostUsers: false
+      spec.template.spec.hostPID: true
   mutants:
     - Deployment/orders-redis-ha-haproxy spec.template.spec.hostNetwork: true
       Deployment/orders-redis-ha-haproxy spec.template.spec.hostUsers: false
@@ -222,6 +225,8 @@ pod-security-enforced:
     - StatefulSet/cache spec.template.spec.securityContext: null
       StatefulSet/cache spec.template.spec.hostPID: true
       Namespace/data: null
+    - StatefulSet/cache metadata.namespace: null
+      StatefulSet/cache spec.template.spec.hostPID: true
   breaks:
     - StatefulSet/cache spec.template.spec.containers[sentinel].securityContext: null
     - Namespace/data metadata.labels.'pod-security.kubernetes.io/enforce': baseline

@@ -10,6 +10,8 @@ handler-count:
                 readinessProbe: {exec: {command: [redis-cli, ping]}, tcpSocket: null}
                 startupProbe: null
                 lifecycle: {preStop: {sleep: {seconds: 5}}}
+    - spec.template.spec.containers[redis].livenessProbe: {grpc: {port: 9000}}
+      spec.template.spec.containers[redis].lifecycle: {postStart: {httpGet: {port: 80}}, preStop: {tcpSocket: {port: 80}}}
   breaks:
     - spec:
         template:
@@ -183,6 +185,8 @@ init-container-probe:
           readinessProbe: {tcpSocket: {port: 9121}}
           lifecycle:
             preStop: {exec: {command: [sleep, '1']}}
+    - each: [livenessProbe, startupProbe]
+      spec.template.spec.initContainers: [{name: init, image: redis, EACH: {tcpSocket: {port: 6379}}}]
   mutants:
     - StatefulSet/orders-redis-ha-server spec.template.spec.initContainers[config-init].readinessProbe:
         exec: {command: [redis-cli, ping]}

@@ -26,6 +26,9 @@ missing-data-key:
                 projected:
                   sources:
                     - configMap: {name: cache, items: [{key: sentinel.conf, path: s.conf}]}
+  keeps:
+    - Secret/auth type: kubernetes.io/service-account-token
+      Secret/auth stringData: null
   breaks:
     - StatefulSet/cache spec.template.spec.containers[redis].env[AUTH].valueFrom.secretKeyRef.key: password
       StatefulSet/cache spec.template.spec.containers[redis].env[+]:
@@ -75,6 +78,10 @@ missing-file:
                   - {name: data, mountPath: /config/data}
                   - {name: config, mountPath: /one.conf, subPath: redis.conf}
             volumes: [{name: config, configMap: {name: cache}}, {name: data, emptyDir: {}}]
+  keeps:
+    - ConfigMap/cache data: null
+    - StatefulSet/cache spec.template.spec.initContainers[init].args: [/config/other.sh]
+      StatefulSet/cache spec.template.spec.initContainers[init].volumeMounts[config].subPath: scripts
   breaks:
     - StatefulSet/cache spec.template.spec.initContainers[init].args[0]: /config/int.sh
       StatefulSet/cache spec.template.spec.containers[redis].command: [redis-server, --include=/config/redis.cnf]
@@ -183,6 +190,10 @@ misspelt-reference:
       spec:
         containers: [{name: copy, image: redis:8.2-alpine}]
         volumes: [{name: data, persistentVolumeClaim: {claimName: data-cache-1}}]
+  keeps:
+    - add: [{apiVersion: v1, kind: ConfigMap, metadata: {name: cache-auths}}]
+    - add: [{apiVersion: v1, kind: Secret, metadata: {name: cache-auths, namespace: blog}}]
+      StatefulSet/cache metadata.namespace: shop
   breaks:
     - StatefulSet/cache spec.template.spec.volumes[config].configMap.name: cache-confg
       StatefulSet/cache spec.template.spec.volumes[beside]: null
@@ -230,6 +241,9 @@ missing-service-account:
           kind: Deployment
           metadata: {name: neighbour}
           spec: {template: {spec: {serviceAccountName: session-2}}}
+    # A similar name in another namespace is no sign of a typing error.
+    - ServiceAccount/cache-redis-ha metadata: {name: cache-redis-hb, namespace: blog}
+      StatefulSet/cache-redis-ha-server metadata.namespace: shop
   mutants:
     - StatefulSet/orders-redis-ha-server spec.template.spec.serviceAccountName: order-redis-ha
     - ServiceAccount/orders-redis-ha-haproxy: null

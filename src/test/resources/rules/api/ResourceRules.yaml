@@ -83,12 +83,16 @@ unit-missing:
           spec:
             containers:
               - {name: redis, resources: {requests: {cpu: 1, memory: 0}, limits: {memory: 536870912}}}
+    - each: [0, 1048576]
+      spec.template.spec.containers[redis].resources: {limits: {memory: EACH}}
   breaks:
     - spec:
         template:
           spec:
             containers:
               - {name: redis, resources: {requests: {memory: 256}, limits: {memory: 512}}}
+    - spec.template.spec.containers[redis].resources: {limits: {memory: 512Ki}}
+    - spec.template.spec.containers[redis].resources: {limits: {ephemeral-storage: 512}}
   mutants:
     - StatefulSet/orders-redis-ha-server spec.volumeClaimTemplates[0].spec.resources.requests.storage: 20
 
@@ -158,6 +162,7 @@ limit-range-order:
     spec: {limits: [{type: Container, min: {cpu: 50m}, defaultRequest: {cpu: 100m}, default: {cpu: 1}, max: {cpu: 1000m}}]}
   breaks:
     - spec.limits[0].default.cpu: 2
+    - spec.limits[0].defaultRequest.cpu: 10m
   mutants:
     - add: [{apiVersion: v1, kind: LimitRange, metadata: {name: usual}, spec: {limits: [{max: {cpu: 1}, min: {cpu: 2}}]}}]
 
@@ -192,6 +197,7 @@ huge-pages-alone:
           spec:
             containers:
               - {name: redis, resources: {limits: {hugepages-2Mi: 4Mi}, requests: {memory: 1Gi}}}
+    - spec.template.spec.containers[redis].resources: {limits: {ephemeral-storage: 1Gi}}
   breaks:
     - spec:
         template:

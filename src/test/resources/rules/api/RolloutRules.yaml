@@ -34,6 +34,8 @@ bad-rolling-update:
           kind: Deployment
           metadata: {name: half}
           spec: {strategy: {rollingUpdate: {maxSurge: 12.5%, maxUnavailable: 101%}}}
+    - kind: DaemonSet
+      spec.updateStrategy: {rollingUpdate: {maxUnavailable: 0}}
   mutants:
     - Deployment/orders-redis-ha-haproxy spec.strategy.rollingUpdate.maxUnavailable: 0
     - Deployment/orders-redis-ha-haproxy spec.strategy.rollingUpdate.maxSurge: '1'

@@ -194,6 +194,9 @@ spread-misses-own-pods:
           metadata: {name: other}
           spec:
             template: {metadata: {labels: {app: redis-hb}}, spec: {}}
+    - spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution:
+        - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: shop, tier: web}}}
+      add: [{apiVersion: v1, kind: Pod, metadata: {name: shop, labels: {app: shop}}, spec: {}}]
   breaks:
     - spec:
         template:

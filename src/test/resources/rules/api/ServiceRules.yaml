@@ -9,6 +9,7 @@ bad-cluster-ip:
       spec: {type: ClusterIP, clusterIP: None, clusterIPs: [None]}
     - metadata.name: from-the-cluster
       spec: {type: NodePort, clusterIP: ''}
+    - spec: {ipFamilies: [IPv6]}
   breaks:
     - metadata.name: headless
       spec: {type: NodePort, clusterIP: None}
@@ -25,6 +26,7 @@ bad-cluster-ip:
     - metadata.name: none-and-more
       spec.clusterIP: None
       spec.clusterIPs[0]: None
+    - spec.clusterIPs[1]: 'fd00::g'
   mutants:
     - Service/orders-redis-ha spec.type: NodePort
     - Service/orders-redis-ha spec.clusterIP: none
@@ -55,6 +57,7 @@ bad-external-name:
     - metadata.name: url
       spec.type: ExternalName
       spec.externalName: redis://cache.example.com
+    - spec: {type: ExternalName, externalName: cache.example.com, clusterIPs: [None], ipFamilies: [IPv4]}
   mutants:
     - of: surrounded
       Service/old-cache spec.externalName: redis://redis.example.com
@@ -67,6 +70,9 @@ bad-traffic-distribution:
     kind: Service
     metadata: {name: cache}
     spec: {trafficDistribution: PreferSameNode}
+  keeps:
+    - each: [PreferClose, PreferSameZone]
+      spec.trafficDistribution: EACH
   breaks:
     - spec.trafficDistribution: PreferLocal
   mutants:

@@ -48,6 +48,9 @@ service-selects-nothing:
           kind: Service
           metadata: {name: of-an-operator}
           spec: {ports: [{port: 9090}], selector: {app.kubernetes.io/name: prometheus, app: cache}}
+    - add:
+        - {apiVersion: argoproj.io/v1alpha1, kind: Rollout, metadata: {name: shop}, spec: {template: {metadata: {labels: {app: shop}}, spec: {containers: [{name: shop}]}}}}
+        - {apiVersion: v1, kind: Service, metadata: {name: shop}, spec: {selector: {app: shop}}}
   breaks:
     - metadata.namespace: cache
       spec.template.spec.containers[redis].ports: [{containerPort: 6379}]
@@ -69,6 +72,14 @@ service-selects-nothing:
           kind: Service
           metadata: {name: cache-announce-3}
           spec: {ports: [{port: 6379}], selector: {app: cache, statefulset.kubernetes.io/pod-name: cache-3}}
+    # No pods are like those that it selects, so they may be elsewhere.
+    - add:
+        - {apiVersion: v1, kind: Service, metadata: {name: shop}, spec: {selector: {app: shop}}}
+        - {apiVersion: argoproj.io/v1alpha1, kind: Rollout, metadata: {name: blog}, spec: {template: {metadata: {labels: {app: blog}}, spec: {containers: [{name: blog}]}}}}
+    - metadata.namespace: blog
+      add: [{apiVersion: v1, kind: Service, metadata: {name: cache, namespace: shop}, spec: {selector: {app: cache}}}]
+    - spec.replicas: 0
+      add: [{apiVersion: v1, kind: Service, metadata: {name: cache}, spec: {selector: {app: cache, role: master}}}]
   mutants:
     - Service/orders-redis-ha spec.selector.app: redis
     - Service/orders-redis-ha-announce-2 spec.selector.'statefulset.kubernetes.io/pod-name': orders-redis-ha-2
@@ -99,6 +110,10 @@ governing-service:
       spec:
         serviceName: ''
         template: {metadata: {labels: {app: redis-ha}}}
+  keeps:
+    - StatefulSet/manual spec.serviceName: peers
+    - Service/cache-redis-ha metadata: {name: cache-redis-hb, namespace: blog}
+      StatefulSet/cache metadata.namespace: shop
   breaks:
     - Service/by-hand spec: {selector: {app: redis-ha}}
       Service/by-hand metadata.name: cache-metrics
@@ -148,6 +163,8 @@ bad-node-port:
   keeps:
     - metadata.name: cache
       spec: {ports: [{port: 6379, nodePort: 0}]}
+    - each: [30000, 32767]
+      spec.ports[0].nodePort: EACH
   breaks:
     - metadata.name: cache
       spec.type: null
@@ -253,6 +270,8 @@ target-port-missing:
             containers:
               - {name: redis, ports: [{name: redis, containerPort: 6379}]}
               - {name: sentinel, ports: [{name: sentinel, containerPort: 26379}]}
+  keeps:
+    - Service/cache spec.ports[redis].targetPort: 7000
   breaks:
     - Service/cache spec.ports[redis].targetPort: redis-tls
       Service/cache spec.ports[sentinel].protocol: UDP

@@ -14,12 +14,16 @@ claim-changed:
         volumeMode: Filesystem
         resources: {requests: {storage: 20G}}
     - PersistentVolumeClaim/seed spec.resources.requests.storage: 1024Mi
+    - PersistentVolumeClaim/seed spec.volumeName: disk
   breaks:
     - PersistentVolumeClaim/backup spec:
         accessModes: [ReadWriteMany]
         storageClassName: slow
         resources: {requests: {storage: 9G}}
     - PersistentVolumeClaim/seed spec.storageClassName: fast
+    - PersistentVolumeClaim/seed spec.volumeMode: Block
+    - each: [selector, dataSource, dataSourceRef]
+      PersistentVolumeClaim/seed spec.EACH: {name: other}
   mutants:
     - of: surrounded
       PersistentVolumeClaim/backup spec.resources.requests.storage: 5Gi
@@ -64,6 +68,9 @@ fixed-field-changed:
             containers: [{name: import, image: 'import:1', args: [--all], resources: {limits: {memory: 1Gi}}}]
     - {apiVersion: v1, kind: Pod, metadata: {name: shell}, spec: {containers: [{name: shell, image: 'busybox:1.37'}]}}
     - {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: fast}, provisioner: ebs.csi.aws.com}
+    - {apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: high}, value: 1}
+    - {apiVersion: networking.k8s.io/v1, kind: IngressClass, metadata: {name: nginx}, spec: {controller: k8s.io/ingress-nginx}}
+    - {apiVersion: node.k8s.io/v1, kind: RuntimeClass, metadata: {name: kata}, handler: kata}
     - {apiVersion: v1, kind: PersistentVolume, metadata: {name: disk}, spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /a}}}
     - apiVersion: batch/v1
       kind: Job
@@ -80,12 +87,37 @@ fixed-field-changed:
       Pod/shell spec.containers[0].image: busybox:1.38
       Job/hook spec.template.spec.containers[0].image: hook:2
       StorageClass/fast reclaimPolicy: Delete
+    - Pod/shell spec.activeDeadlineSeconds: 60
+      Pod/shell spec.tolerations: [{operator: Exists}]
+      Pod/shell spec.restartPolicy: Always
+      Pod/shell spec.dnsPolicy: ClusterFirst
+      Pod/shell spec.schedulerName: default-scheduler
+      Pod/shell spec.containers[0].imagePullPolicy: IfNotPresent
+      Pod/shell spec.containers[0].terminationMessagePath: /dev/termination-log
+      Pod/shell spec.containers[0].terminationMessagePolicy: File
+      StorageClass/fast volumeBindingMode: Immediate
+      PersistentVolume/disk spec.volumeMode: Filesystem
   breaks:
     - Job/import spec.template.spec.containers[0].image: import:2
       Pod/shell spec.containers[0].command: [sleep, infinity]
       StorageClass/fast reclaimPolicy: Retain
       PersistentVolume/disk spec.hostPath.path: /b
     - Job/import spec.template.spec.containers[0].args: [--some]
+    - Job/import spec.template.spec.containers[0].resources.limits.memory: 2Gi
+      Job/import metadata.annotations: {team: shop}
+    - Job/import spec.template.spec.containers[0].name: other
+    - Job/import spec.completionMode: Indexed
+      Job/import spec.backoffLimitPerIndex: 1
+      Job/import spec.podFailurePolicy: {rules: [{action: Ignore}]}
+    - StorageClass/fast provisioner: other.org
+      StorageClass/fast parameters: {type: gp3}
+      StorageClass/fast volumeBindingMode: WaitForFirstConsumer
+    - each: [csi, nfs, local]
+      PersistentVolume/disk spec.EACH: {path: /a}
+    - PriorityClass/high value: 2
+      PriorityClass/high preemptionPolicy: Never
+      IngressClass/nginx spec.controller: example.org/other
+      RuntimeClass/kata handler: other
   mutants:
     - of: surrounded
       Job/seed spec.template.spec.containers[0].image: redis:8.4-alpine
@@ -124,6 +156,7 @@ role-ref-changed:
       subjects: [{kind: ServiceAccount, name: cache}]
   breaks:
     - roleRef.name: cache-redis-ha
+    - roleRef.kind: ClusterRole
   mutants:
     - of: surrounded
       RoleBinding/cache-redis-ha roleRef.name: cache-redis-ha-haproxy
@@ -199,6 +232,8 @@ stateful-set-field-changed:
       StatefulSet/cache spec.revisionHistoryLimit: 3
     - StatefulSet/labelled spec.volumeClaimTemplates[0].metadata.labels.chart: redis-ha-4.40.0
       StatefulSet/labelled spec.volumeClaimTemplates[1].metadata.name: scratch
+    - StatefulSet/labelled spec.volumeClaimTemplates[0].spec.storageClassName: slow
+    - StatefulSet/labelled spec.volumeClaimTemplates[0].metadata.annotations: {team: shop}
   mutants:
     - StatefulSet/orders-redis-ha-server spec.volumeClaimTemplates[0].spec.resources.requests.storage: 40Gi
     - StatefulSet/orders-redis-ha-server spec.serviceName: orders-redis-ha-headless

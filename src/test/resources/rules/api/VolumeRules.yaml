@@ -44,6 +44,7 @@ incomplete-volume:
         - name: all
           projected:
             sources: [{secret: {items: []}}]
+    - spec.template.spec.volumes: [{name: host, hostPath: {}}]
   mutants:
     - StatefulSet/orders-redis-ha-server spec.template.spec.volumes[config].projected.sources[1].configMap.name: null
 
@@ -69,6 +70,7 @@ bad-volume-item:
               - configMap: {name: cache, items: [{key: a, path: redis.conf}]}
               - secret: {name: auth, items: [{key: a, path: redis.conf}]}
               - {serviceAccountToken: {path: ''}}
+    - spec.template.spec.volumes: [{name: config, secret: {secretName: auth, items: [{key: a, path: ''}]}}]
   mutants:
     - StatefulSet/orders-redis-ha-server spec.template.spec.volumes[config].configMap.items:
         - {key: redis.conf, path: /redis.conf}
@@ -93,6 +95,7 @@ decimal-mode:
           projected:
             defaultMode: 440
             sources: [{configMap: {name: cache}}]
+    - spec.template.spec.volumes: [{name: info, downwardAPI: {defaultMode: 500}}]
   mutants:
     - StatefulSet/orders-redis-ha-server spec.template.spec.volumes[health].configMap.defaultMode: 444
 

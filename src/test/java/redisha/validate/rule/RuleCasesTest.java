@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -69,6 +71,19 @@ class RuleCasesTest {
             number++;
             assertThat(check(cases, objects)).as("keeps %d", number).isEmpty();
         }
+    }
+
+    /** The rules run side by side for a large input. */
+    @Test
+    void many_other_objects_hide_no_finding() {
+        RuleCases cases = cases().filter(each -> each.rule().equals("ha/too-few-members"))
+                .findFirst()
+                .orElseThrow();
+        List<Manifest> few = cases.breaks().get(0);
+        List<Manifest> many = new ArrayList<>(few);
+        many.addAll(Collections.nCopies(1_000, few.get(0)));
+
+        assertThat(check(cases, many)).isNotEmpty().isEqualTo(check(cases, few));
     }
 
     @Test
