@@ -124,16 +124,22 @@ final class SentinelConfRules {
 
     private static void checkTimeout(long timeout, Directive line, long downAfter, Findings findings) {
         long factor = Threshold.LEAST_FAILOVER_FACTOR.value();
+        long advised = Math.max(30_000, factor * downAfter);
+        // Without a failover-timeout the finding stands at the other setting, whose value should stay.
+        Optional<String> addition = Optional.of(line)
+                .filter(other -> other.name().endsWith(DOWN_AFTER))
+                .map(other -> "Add the line 'sentinel failover-timeout " + other.argument(0) + " " + advised + "'.");
         if (timeout < factor * downAfter) {
             findings.add(
                     line.field(),
-                    timeout + " ms is less than " + factor + " times down-after-milliseconds, " + downAfter);
+                    timeout + " ms is less than " + factor + " times down-after-milliseconds, " + downAfter,
+                    addition.orElse(findings.rule().text().remedy()));
         } else if (timeout > Math.max(60_000, factor * downAfter)) {
             findings.add(
                     Severity.INFO,
                     line.field(),
                     "a failed failover is tried again after 2 x " + timeout + " ms, " + timeout / 30_000 + " minutes",
-                    "Write " + Math.max(30_000, factor * downAfter) + ".");
+                    addition.orElse("Write " + advised + "."));
         }
     }
 

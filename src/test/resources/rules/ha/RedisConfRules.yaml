@@ -21,7 +21,7 @@ directive-refused:
     - each: [appendonly true, maxmemory-policy allkeys-lur, port 65536, 'port 6379 # usual', notify-keyspace-events Q, gopher-enabled yes]
       ConfigMap/cache data.'redis.conf'[save 900 1]: EACH
     - each: [valkey.conf, redis-master.conf]
-      ConfigMap/cache data.'EACH': maxmemroy 700mb
+      ConfigMap/cache data.'EACH': "port 6379\nmaxmemroy 700mb\n"
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'redis.conf'[maxmemory 3gb]: maxmemory 3Gi
     - ConfigMap/orders-redis-ha-configmap data.'sentinel.conf'[parallel-syncs]: paralel-syncs

@@ -65,11 +65,13 @@ sentinel-failover-timeout:
         GROUP=mymaster
         echo "sentinel monitor $GROUP $master 6379 2" >/data/conf/sentinel.conf
         echo "sentinel failover-timeout $GROUP 30000" >>/data/conf/sentinel.conf
+    - ConfigMap/cache data.'sentinel.conf'[port 26379]: "sentinel down-after-milliseconds other 20000\nsentinel failover-timeout other 60000"
   breaks:
     - ConfigMap/cache data.'sentinel.conf'[mymaster 30000]: mymaster 10000
     - ConfigMap/cache data.'sentinel.conf'[mymaster 30000]: mymaster 180000
     - ConfigMap/cache data.'sentinel.conf'[sentinel failover-timeout mymaster 30000]: null
-    - ConfigMap/cache data.'sentinel.conf'[port 26379]: "sentinel down-after-milliseconds other 90000"
+    - each: [5000, 90000]
+      ConfigMap/cache data.'sentinel.conf'[port 26379]: sentinel down-after-milliseconds other EACH
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'sentinel.conf'[failover-timeout orders 30000]: failover-timeout orders 5000
     - ConfigMap/orders-redis-ha-configmap data.'sentinel.conf'[sentinel failover-timeout orders 30000]: null
