@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 import redisha.command.Main;
 
 /** The result of one command line. */
-record CommandRun(int exitCode, String output, String errors) {
+public record CommandRun(int exitCode, String output, String errors) {
 
-    static CommandRun of(String stdin, Object... arguments) {
+    public static CommandRun of(String stdin, Object... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         int exitCode = Main.run(

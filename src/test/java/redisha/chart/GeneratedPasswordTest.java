@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,35 +13,16 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import redisha.cluster.MockCluster;
 
 /** Where the chart takes a password from when the values have none. {@code PasswordLifeClusterTest} has every step in a real cluster. */
-class GeneratedPasswordTest {
-    private static final ObjectMapper JSON = new ObjectMapper();
+class GeneratedPasswordTest extends Upgrades {
     private static final String NAME = "cache-redis-ha";
     private static final String MEMBERS = "StatefulSet/" + NAME + "-server";
     private static final String POLICY = "/metadata/annotations/helm.sh~1resource-policy";
     private static final Map<String, Object> GENERATED = Map.of("auth", true, "sentinel.auth", true);
-
-    @TempDir
-    private static Path folder;
-
-    @AutoClose
-    private static MockCluster cluster;
-
-    private static Installation chart;
-
-    @BeforeAll
-    static void make() throws IOException {
-        cluster = new MockCluster(folder);
-        chart = Installation.of(folder, Given.profile("recommended")).upgradingIn(cluster);
-    }
 
     @Test
     void without_a_cluster_the_values_are_refused() throws IOException {

@@ -1,50 +1,25 @@
 package redisha.chart;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import redisha.cluster.MockCluster;
-import redisha.command.Main;
+import redisha.CommandRun;
 import redisha.yaml.YamlReader;
 
 /** What the other pods take of the members' placement, with {@code render} and with Helm. */
 @Tag("slow")
-class InheritedPlacementTest {
-    private static final ObjectMapper JSON = new ObjectMapper();
+class InheritedPlacementTest extends Upgrades {
     private static final String TOLERATES = "tolerations: [{key: members, operator: Exists}]\n";
     private static final String POD = "/spec/template/spec";
     private static final String PROXIES = "/cache-redis-ha-haproxy";
-
-    @TempDir
-    private static Path folder;
-
-    @AutoClose
-    private static MockCluster cluster;
-
-    private static Installation chart;
-
-    @BeforeAll
-    static void make() throws IOException {
-        cluster = new MockCluster(folder);
-        chart = Installation.of(folder, Given.profile("recommended")).upgradingIn(cluster);
-    }
 
     @ParameterizedTest
     @CsvSource(
@@ -125,23 +100,13 @@ class InheritedPlacementTest {
 
         chart.finds(installed);
         JsonNode upgraded = JSON.valueToTree(chart.template("cache", after));
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        ByteArrayOutputStream notes = new ByteArrayOutputStream();
-        Main.run(
-                new ByteArrayInputStream(
-                        JSON.writeValueAsBytes(Map.of("apiVersion", "v1", "kind", "List", "items", installed))),
-                new PrintStream(out, true, UTF_8),
-                new PrintStream(notes, true, UTF_8),
-                ("render cache -n prod --from - --show-only " + kind + " -f "
-                                + after.files().get(0))
-                        .split(" "));
+        CommandRun run = redisha("render --from - --show-only " + kind, after, installed);
 
-        assertThat(List.of(upgraded.get(kind + PROXIES), tree(out.toString(UTF_8))))
-                .allSatisfy(each -> {
-                    assertThat(tolerated(each.at(POD))).isEqualTo(keys);
-                    assertThat(each.at(POD + "/nodeSelector/zone").asText()).isEqualTo(zone);
-                });
-        assertThat(List.of(upgraded.get("Notes/all").get("text").asText(), notes.toString(UTF_8)))
+        assertThat(List.of(upgraded.get(kind + PROXIES), tree(run.output()))).allSatisfy(each -> {
+            assertThat(tolerated(each.at(POD))).isEqualTo(keys);
+            assertThat(each.at(POD + "/nodeSelector/zone").asText()).isEqualTo(zone);
+        });
+        assertThat(List.of(upgraded.get("Notes/all").get("text").asText(), run.errors()))
                 .allMatch(text -> text.matches("(?s).*(KEPT:|keeping) haproxy.nodeSelector.*") == keys.isEmpty());
     }
 

@@ -1,51 +1,26 @@
 package redisha.chart;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import redisha.cluster.MockCluster;
-import redisha.command.Main;
+import redisha.CommandRun;
 import redisha.yaml.YamlReader;
 
 /** How an update replaces the only proxy of a release, with {@code render} and with Helm. */
 @Tag("slow")
-class OneProxyTest {
-    private static final ObjectMapper JSON = new ObjectMapper();
+class OneProxyTest extends Upgrades {
     private static final String PROXY = "Deployment/cache-redis-ha-haproxy";
     private static final String GAP = "each update stops it before the new one is ready";
     private static final String POOL =
             "additionalAffinities: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution:"
                     + " {nodeSelectorTerms: [{matchExpressions: [{key: pool, operator: Exists}]}]}}}";
-
-    @TempDir
-    private static Path folder;
-
-    @AutoClose
-    private static MockCluster cluster;
-
-    private static Installation chart;
-
-    @BeforeAll
-    static void make() throws IOException {
-        cluster = new MockCluster(folder);
-        chart = Installation.of(folder, Given.profile("recommended")).upgradingIn(cluster);
-    }
 
     private record Answer(JsonNode proxy, String messages) {
         boolean startsFirst() {
@@ -106,21 +81,13 @@ class OneProxyTest {
     private static List<Answer> both(Given given, List<Object> installed) throws IOException {
         chart.finds(installed);
         JsonNode helm = JSON.valueToTree(chart.template("cache", given));
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        ByteArrayOutputStream errors = new ByteArrayOutputStream();
-        Main.run(
-                new ByteArrayInputStream(
-                        JSON.writeValueAsBytes(Map.of("apiVersion", "v1", "kind", "List", "items", installed))),
-                new PrintStream(out, true, UTF_8),
-                new PrintStream(errors, true, UTF_8),
-                ("render cache -n prod --show-only Deployment -f "
-                                + given.files().get(0) + (installed.isEmpty() ? "" : " --from -"))
-                        .split(" "));
-        JsonNode rendered = JSON.valueToTree(
-                YamlReader.read("render", out.toString(UTF_8)).get(0).plain());
+        CommandRun run =
+                redisha("render --show-only Deployment" + (installed.isEmpty() ? "" : " --from -"), given, installed);
+        JsonNode rendered =
+                JSON.valueToTree(YamlReader.read("render", run.output()).get(0).plain());
         return List.of(
                 new Answer(helm.get(PROXY), helm.get("Notes/all").get("text").asText()),
-                new Answer(rendered, errors.toString(UTF_8)));
+                new Answer(rendered, run.errors()));
     }
 
     private static Given given(String members, String proxy) throws IOException {

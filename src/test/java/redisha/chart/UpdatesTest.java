@@ -1,17 +1,11 @@
 package redisha.chart;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,37 +13,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import redisha.Cases;
-import redisha.cluster.MockCluster;
-import redisha.command.Main;
+import redisha.CommandRun;
 
 /** {@code helm upgrade}, {@code render --from} and {@code validate --from} get each update of {@code settings/updates.txt}. */
 @Tag("cases")
-class UpdatesTest {
+class UpdatesTest extends Upgrades {
     private static final String RULES =
             "--only api/stateful-set-field-changed --only ha/image-cannot-read-data --only ha/change-splits-members";
-    private static final ObjectMapper JSON = new ObjectMapper();
-
-    @TempDir
-    private static Path folder;
-
-    @AutoClose
-    private static MockCluster cluster;
-
-    private static Installation chart;
-
-    @BeforeAll
-    static void make() throws IOException {
-        cluster = new MockCluster(folder);
-        chart = Installation.of(folder, Given.profile("recommended")).upgradingIn(cluster);
-    }
 
     /** Whether Helm refuses, and the exit codes of render and validate. */
     private enum Verdict {
@@ -84,7 +59,7 @@ class UpdatesTest {
     private record Answer(int exitCode, String errors) {}
 
     static List<Arguments> updates() throws IOException {
-        return Cases.sampleOfCostly(
+        return Cases.sample(
                 4,
                 Files.readAllLines(Path.of("src/test/resources/settings/updates.txt")).stream()
                         .filter(line -> !line.isEmpty() && !line.startsWith("#"))
@@ -227,15 +202,7 @@ class UpdatesTest {
     }
 
     private static Answer run(String verb, Given given, List<ObjectNode> installed) throws IOException {
-        byte[] list = JSON.writeValueAsBytes(Map.of("apiVersion", "v1", "kind", "List", "items", installed));
-        List<String> words = new ArrayList<>(List.of((verb + " cache -n prod --from - -f").split(" ")));
-        words.addAll(given.files());
-        ByteArrayOutputStream errors = new ByteArrayOutputStream();
-        int code = Main.run(
-                new ByteArrayInputStream(list),
-                new PrintStream(verb.startsWith("validate") ? errors : OutputStream.nullOutputStream(), true, UTF_8),
-                new PrintStream(errors, true, UTF_8),
-                words.toArray(String[]::new));
-        return new Answer(code, errors.toString(UTF_8));
+        CommandRun run = redisha(verb + " --from -", given, installed);
+        return new Answer(run.exitCode(), (verb.startsWith("validate") ? run.output() : "") + run.errors());
     }
 }
