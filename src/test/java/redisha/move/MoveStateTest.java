@@ -50,7 +50,6 @@ class MoveStateTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @Tag("long")
     @MethodSource("rows")
     void each_step_leads_to_the_state_in_the_table_or_changes_nothing(MoveState state, List<String> results) {
         for (int next = 0; next < Step.values().length; ) {
