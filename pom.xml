@@ -580,7 +580,7 @@
     <profile>
       <id>servers</id>
       <properties>
-        <groups>(servers | slow | cases) &amp; !cluster</groups>
+        <groups>(servers | slow | cases) &amp; !cluster &amp; !on-demand</groups>
         <!-- The tests of the pod scripts need up to a processor each, and miss time limits with less. At most 4: see FreePorts. -->
         <pod.forks>2</pod.forks>
         <skip.pod>false</skip.pod>

@@ -84,7 +84,7 @@ jobs:
           java-version: '17'
           cache: maven
       - if: env.LONG == 'false'
-        run: .github/verify-as-root servers -Dskip.${{ matrix.skip }} '-DexcludedGroups=long,${{ matrix.without }}' -Dcases=some "-Dcommit=$GITHUB_SHA"
+        run: .github/verify-as-root servers -Dskip.${{ matrix.skip }} '-DexcludedGroups=long,${{ matrix.without }}' -Dcases=some "-Drotation=$(git rev-parse 'HEAD^{tree}')"
       - if: env.LONG == 'true'
         run: .github/verify-as-root servers -Dskip.${{ matrix.skip }} '-DexcludedGroups=${{ matrix.without }}' -Dhandover.every=true -Dmove.every=true
       - if: failure()

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
  */
 public final class Cases {
     private static final String CHOSEN = System.getProperty("cases", "quick");
+    private static final String ROTATION = System.getProperty("rotation", "");
 
     private Cases() {}
 
@@ -34,23 +35,20 @@ public final class Cases {
         return spread(CHOSEN.equals("quick") ? quick : all.size(), all);
     }
 
-    /** The same for a list whose cases take seconds each. With {@code -Dcases=some} it is shortened as random cases are. */
-    public static <T> List<T> sampleOfCostly(int quick, List<T> all) {
-        return spread(of(quick, all.size()), all);
-    }
-
     /**
-     * The same, but {@code -Dcommit=HASH} chooses other cases for each commit, so that all come round. Use it only for a list of
-     * which you have seen all cases pass, and never for cases on which the safety of data rests.
+     * The same for a list whose cases take seconds each. With {@code -Dcases=some} it is shortened as random cases are, and
+     * {@code -Drotation=HASH} chooses other cases for each commit, so that all come round. Use it only for a list of which you have
+     * seen all cases pass, and never for cases on which the safety of data rests.
      */
     public static <T> List<T> rotatingSample(int quick, List<T> all) {
-        String commit = System.getProperty("commit", "");
         List<T> rotated = new ArrayList<>(all);
-        Collections.rotate(rotated, commit.hashCode());
-        List<T> chosen = sampleOfCostly(quick, rotated);
-        System.out.printf(
-                "Trying %d of %d cases. To repeat this choice, add -Dcases=%s -Dcommit=%s%n",
-                chosen.size(), all.size(), CHOSEN, commit);
+        Collections.rotate(rotated, ROTATION.hashCode());
+        List<T> chosen = spread(of(quick, all.size()), rotated);
+        if (!ROTATION.isEmpty()) {
+            System.out.printf(
+                    "Trying %d of %d cases. To repeat this choice, add -Dcases=%s -Drotation=%s%n",
+                    chosen.size(), all.size(), CHOSEN, ROTATION);
+        }
         return chosen;
     }
 

@@ -43,6 +43,8 @@ class CiRunTest {
         Sandbox.executable(checkout.resolve("bin/actionlint"), FAKE);
         Sandbox.executable(
                 checkout.resolve("bin/micromamba"), FAKE + "mkdir -p \"$5/bin\" && cp bin/actionlint \"$5/bin\"\n");
+        Sandbox.executable(
+                checkout.resolve(".ci/long-tests"), "printf '%s\\n' \"servers A#$1\" 'servers B#b' 'cluster C#c'\n");
         Sandbox.executable(checkout.resolve(".ci/as-user"), "AS=user exec \"$@\"\n");
         for (String awk : List.of("awk", "gawk", "mawk")) {
             Sandbox.executable(checkout.resolve("bin/" + awk), "echo " + awk + "\n");
@@ -63,7 +65,8 @@ class CiRunTest {
                 .asString()
                 .endsWith("/quick");
         assertThat(results(outcome, "passed"))
-                .contains("quick", "slow", "servers", "pod", "clients", "jdk25", "dist", "workflows");
+                .contains("quick", "slow", "servers", "pod", "clients", "jdk25", "dist", "workflows")
+                .contains("long", "background");
         assertThat(results(outcome, "skipped")).containsExactlyInAnyOrder("contract", "cluster");
     }
 
@@ -95,7 +98,7 @@ class CiRunTest {
 
         assertThat(outcome.exitCode()).isEqualTo(2);
         assertThat(outcome.err())
-                .contains("cluster needs ../shared/cluster", "contract needs ../shared/contract")
+                .contains("the stage cluster needs", "the stage contract needs")
                 .endsWith(".ci/run --skip dist,cluster,contract\n");
         assertThat(folder.resolve("calls")).doesNotExist();
     }
@@ -141,6 +144,22 @@ class CiRunTest {
     }
 
     @Test
+    void the_chosen_long_tests_run_alone_after_the_others_and_the_log_says_how_to_repeat_them() throws Exception {
+        withCluster();
+
+        Outcome outcome = run("nothing", "cluster", "long");
+
+        assertThat(calls())
+                .filteredOn(call -> call.startsWith("verify"))
+                .allMatch(call -> call.contains("-Drotation=abc"))
+                .satisfiesExactly(
+                        call -> assertThat(call).contains("verify cluster", "-DexcludedGroups=long"),
+                        call -> assertThat(call).contains("verify cluster", "-Dtest=C#c -DforkCount=1"),
+                        call -> assertThat(call).contains("verify servers", "-Dtest=A#abc,B#b -DforkCount=1"));
+        assertThat(outcome.out()).contains("./verify servers '-Dtest=A#abc,B#b'", "ROTATION=abc .ci/run");
+    }
+
+    @Test
     void a_run_without_the_stage_leaves_a_cluster_alone() throws Exception {
         withCluster();
 
@@ -162,6 +181,8 @@ class CiRunTest {
         "-Dgroups=slow,    slow",
         "-Dskip.pod,       servers",
         "-Dskip.others,    pod",
+        "-Dtest=A,         long",
+        "-Dgroups=back,    background",
         "make -C,          clients",
         "actionlint .git,  workflows",
         "surefire:test,    jdk25",
@@ -224,7 +245,7 @@ class CiRunTest {
         Outcome outcome = run("nothing", "--skip", "contract,cluster");
 
         assertThat(outcome.exitCode()).isEqualTo(1);
-        assertThat(results(outcome, "FAILED")).containsExactly("packaging");
+        assertThat(results(outcome, "FAILED")).containsExactly("leftover");
     }
 
     @Test
@@ -241,11 +262,18 @@ class CiRunTest {
         List<String> command = new ArrayList<>(List.of(Programs.path("bash").toString(), ".ci/run"));
         command.addAll(List.of(stages));
         Map<String, String> variables = Map.of(
-                "PATH", checkout.resolve("bin") + ":" + System.getenv("PATH"),
-                "JAVA17_HOME", folder.resolve("17").toString(),
-                "JAVA25_HOME", folder.resolve("25").toString(),
-                "CALLS", folder.resolve("calls").toString(),
-                "FAILING", failing);
+                "PATH",
+                checkout.resolve("bin") + ":" + System.getenv("PATH"),
+                "JAVA17_HOME",
+                folder.resolve("17").toString(),
+                "JAVA25_HOME",
+                folder.resolve("25").toString(),
+                "CALLS",
+                folder.resolve("calls").toString(),
+                "ROTATION",
+                "abc",
+                "FAILING",
+                failing);
         return Checkout.run(checkout, variables, new byte[0], command);
     }
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code ./verify -Dtest=ExamplesTest -Dgolden.update=true} writes it anew; read the difference before you commit it.
  */
 @Tag("slow")
+@Tag("background")
 class ExamplesTest {
     private static final RecordedFiles WRITTEN_DOWN = new RecordedFiles(Path.of("src/test/resources/examples"));
     private static final RecordedFiles OF_SCENARIOS =

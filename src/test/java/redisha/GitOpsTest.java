@@ -26,6 +26,7 @@ import redisha.manifest.ManifestReader;
 /** The rendered objects mean the same after the tools between redisha and the cluster have handled them. */
 @Tag("cases")
 @Tag("slow")
+@Tag("background")
 class GitOpsTest {
     private static final String RENDERED_FOR = "rendered-for";
 
@@ -96,8 +97,11 @@ class GitOpsTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void every_container_that_runs_a_script_knows_its_namespace(int seed) {
-        assertThat(PlatformValuesTest.workloads(random(seed)).stream()
+    void each_script_knows_its_namespace_and_a_reader_of_yaml_1_2_sees_the_same_objects(int seed) {
+        String manifests = random(seed);
+
+        assertThatYaml12HasTheSameObjects(manifests);
+        assertThat(PlatformValuesTest.workloads(manifests).stream()
                         .flatMap(workload -> workload.spec().allContainers().stream())
                         .filter(container ->
                                 container.command().stream().limit(1).anyMatch("sh"::equals)))
@@ -134,10 +138,7 @@ class GitOpsTest {
                 .contains("s3://${BUCKET}/$$(A)$$$$", "${URL}", "${REGION}");
     }
 
-    @ParameterizedTest
-    @MethodSource("seeds")
-    void a_reader_of_yaml_1_2_sees_the_same_objects(int seed) {
-        String manifests = random(seed);
+    private static void assertThatYaml12HasTheSameObjects(String manifests) {
         List<Object> objects = new ArrayList<>();
         // This reader fails if its buffer ends inside a surrogate pair.
         new Load(LoadSettings.builder()

@@ -19,6 +19,7 @@ import redisha.capacity.schedule.Reason;
 
 /** Each reason for which {@code capacity} says Pending comes with a step. A reason without a case fails. */
 @Tag("slow")
+@Tag("background")
 class PendingReasonsTest {
     private static final String QUOTA =
             "{kind: ResourceQuota, metadata: {name: q}, spec: {hard: {%s}}, status: {used: {%s}}}";

@@ -46,6 +46,7 @@ import redisha.yaml.YamlReader;
 
 /** Whatever the values are: they render to YAML that holds them, or the user is told what to change. Seed = case number. */
 @Tag("slow")
+@Tag("background")
 class RandomValuesTest {
     private static final int TREES = Cases.of("trees", 100, 2_000);
     /** Of 100 trees. */

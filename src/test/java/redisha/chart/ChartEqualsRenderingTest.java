@@ -29,6 +29,7 @@ import redisha.yaml.JsonWriter;
  * The real Helm renders from one chart what redisha renders from the same values. {@code -Dtrees=1000} tries more random
  * values, and {@code -Dhelm=helm4} takes that program instead of the library.
  */
+@Tag("background")
 class ChartEqualsRenderingTest {
     /** A release name, one with the chart's name in it, and one as long as there is room for. */
     private static final List<String> RELEASES =
@@ -158,11 +159,11 @@ class ChartEqualsRenderingTest {
     }
 
     static List<Given> ours() throws IOException {
-        return Cases.sampleOfCostly(10, given().toList());
+        return Cases.rotatingSample(10, given().toList());
     }
 
     static List<Given> someGiven() throws IOException {
-        return Cases.sampleOfCostly(2, given().toList());
+        return Cases.rotatingSample(2, given().toList());
     }
 
     static Stream<Given> afterTheProfile() throws IOException {

@@ -37,6 +37,7 @@ import redisha.values.ValuesSchema;
  */
 @Tag("cases")
 @Tag("slow")
+@Tag("background")
 class MistakesInBothWaysTest {
     private static final Path SETTINGS = Path.of("src/test/resources/settings");
     private static final Pattern ID = Pattern.compile("(?m)\\[([a-z/-]+)]$");
@@ -151,7 +152,7 @@ class MistakesInBothWaysTest {
                         all.add("{image: {tag: 7.0.15}, %s: {config: {%s: '%s'}}}".formatted((Object[]) words)));
         all.add(Files.readString(Path.of("src/test/resources/golden/render/contradictions/values.yaml")));
         List<Pair> pairs = new ArrayList<>();
-        for (String values : Cases.sampleOfCostly(all.size() / 10, all)) {
+        for (String values : Cases.rotatingSample(all.size() / 10, all)) {
             pairs.addAll(verdicts("recommended", values));
         }
 
@@ -168,7 +169,7 @@ class MistakesInBothWaysTest {
                 .filter(line -> line.startsWith("error") && !line.contains("ignoreChecks"))
                 .toList();
         List<Pair> pairs = new ArrayList<>();
-        for (String error : Cases.sampleOfCostly(errors.size() / 12, errors)) {
+        for (String error : Cases.rotatingSample(errors.size() / 12, errors)) {
             pairs.addAll(verdicts("recommended", values(error) + ignored));
         }
 

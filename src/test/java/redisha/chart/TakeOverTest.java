@@ -56,7 +56,7 @@ class TakeOverTest {
 
     /** A sample is enough, since other tests validate each rendering and hold the chart equal to it. */
     static List<Given> sound() throws IOException {
-        return Cases.sampleOfCostly(
+        return Cases.rotatingSample(
                 1,
                 ChartEqualsRenderingTest.given()
                         .filter(given -> !given.equals(SINGLE))

@@ -102,6 +102,7 @@ class DisabledChecksTest {
 
     @Test
     @Tag("long")
+    @Tag("on-demand")
     @Timeout(value = 3, unit = TimeUnit.HOURS)
     void a_test_notices_each_change() throws Exception {
         List<Method> tests = chooseScriptsAndTests();

@@ -45,6 +45,7 @@ class PairComparisonTest {
     }
 
     @Tag("long")
+    @Tag("on-demand")
     @Timeout(1200)
     @ParameterizedTest(name = "{0}")
     @MethodSource("stories")

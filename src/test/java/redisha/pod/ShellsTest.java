@@ -22,9 +22,20 @@ class ShellsTest {
     @TempDir
     Path folder;
 
+    /** The other tests of the scripts have the BusyBox of this machine's distribution, which is older. */
+    @Test
+    void a_release_lives_with_the_shell_and_tools_of_the_newest_busybox() throws IOException {
+        liveWithBusybox("newest");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"1.35", "1.37", "newest"})
-    void a_release_lives_with_the_shell_and_tools_of_busybox(String version) throws IOException {
+    @ValueSource(strings = {"1.35", "1.37"})
+    @Tag("long")
+    void so_it_does_with_an_older_busybox(String version) throws IOException {
+        liveWithBusybox(version);
+    }
+
+    private void liveWithBusybox(String version) throws IOException {
         Path busybox = Programs.muslBusybox(version);
         try (Members members = members(Shell.DASH)) {
             for (int index : members.release().indexes()) {
@@ -36,6 +47,7 @@ class ShellsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"DASH", "BASH"})
+    @Tag("long")
     void a_release_lives_with_another_shell(Shell shell) throws IOException {
         try (Members members = members(shell)) {
             live(members);

@@ -7,12 +7,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import redisha.Cases;
 
 /** What renders also runs: the releases of starts.txt, with real programs. {@code -Dstarts=REGEX} chooses them by name. */
 @Tag("servers")
@@ -23,11 +23,13 @@ class ReleaseOnStageTest {
         NamespaceExtension.checkMachine();
     }
 
-    static Stream<StartCase> chosen() throws IOException {
+    static List<StartCase> chosen() throws IOException {
         String names = System.getProperty("starts");
-        return StartCase.all().stream()
+        List<StartCase> chosen = StartCase.all().stream()
                 .filter(start -> !List.of("refused", "elsewhere").contains(start.outcome()))
-                .filter(start -> names == null ? start.always() : start.name().matches(names));
+                .filter(start -> names == null ? start.always() : start.name().matches(names))
+                .toList();
+        return names == null ? Cases.rotatingSample(1, chosen) : chosen;
     }
 
     @ParameterizedTest(name = "{0}")

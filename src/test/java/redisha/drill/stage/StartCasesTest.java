@@ -17,6 +17,7 @@ import redisha.yaml.YamlReader;
 
 /** starts.txt leaves out no scenario and no key that changes what pods run, and it is right about what is refused. */
 @Tag("slow")
+@Tag("background")
 class StartCasesTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
