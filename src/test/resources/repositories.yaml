@@ -1195,3 +1195,53 @@ what only a build shows is named as not checked:
     - INFO input/kustomized scaled/kustomization.yaml
     - INFO input/kustomized patched/kustomization.yaml
     - INFO input/kustomized remote/kustomization.yaml
+
+a placeholder may stand for what another object asks for:
+  files:
+    label.yaml: |
+      {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web, env: prod}, ports: [{port: 80}]}}
+      ---
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {app: web, env: "${ENV}"}}
+      spec: {containers: [{name: a, image: "web:1"}]}
+  given: [label.yaml]
+  finds: [WARNING api/service-selects-nothing label.yaml, INFO input/placeholder label.yaml]
+
+a placeholder in another field excuses nothing:
+  files:
+    image.yaml: |
+      {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web, env: prod}, ports: [{port: 80}]}}
+      ---
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {app: web, env: test}}
+      spec: {containers: [{name: a, image: "${IMAGE}"}]}
+  given: [image.yaml]
+  finds: [ERROR api/service-selects-nothing image.yaml, INFO input/placeholder image.yaml]
+
+a placeholder may stand for a key:
+  files:
+    a.yaml: |
+      {apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {"${MORE}": a, containers: [{name: a, image: "web:1"}]}}
+  finds: [INFO input/placeholder a.yaml]
+
+every overlay adds the key that a pod asks for:
+  files: &asking
+    base/kustomization.yaml: "resources: [web.yaml]"
+    base/web.yaml: |
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: web}, data: {color: blue}}
+      ---
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: web}
+      spec: {containers: [{name: a, image: "web:1", env: [{name: A, valueFrom: {configMapKeyRef: {name: web, key: region}}}]}]}
+    prod/kustomization.yaml: "{resources: [../base], patches: [{path: region.yaml}]}"
+    prod/region.yaml: "{apiVersion: v1, kind: ConfigMap, metadata: {name: web}, data: {region: east}}"
+  finds: [INFO input/kustomized base/web.yaml, INFO input/patch prod/region.yaml]
+
+one overlay of two adds the key that a pod asks for:
+  files:
+    <<: *asking
+    test/kustomization.yaml: "resources: [../base]"
+  finds: [WARNING api/missing-data-key base/web.yaml, INFO input/patch prod/region.yaml]

@@ -62,6 +62,14 @@ class VerdictTest {
         assertThat(inFolder("check", "-f", "./values.yaml")).contains("warning").doesNotContain("not read");
     }
 
+    @Test
+    void the_ignore_file_in_the_folder_is_read() throws Exception {
+        Files.writeString(folder.resolve("map.yaml"), "{apiVersion: v1, kind: ConfigMap, metadata: {name: My_Map}}");
+        Files.writeString(folder.resolve(".redisha.yaml"), "ignore: [{rule: bad-object-name, reason: known}]");
+
+        assertThat(inFolder("validate", "map.yaml")).contains("no findings, 1 ignored");
+    }
+
     private static CommandRun run(String line) {
         return CommandRun.of("replicas: 3", GoldenRun.words(line).toArray());
     }

@@ -123,6 +123,8 @@ class AdmissionTest {
                     a taint(k:NoSchedule); {apiVersion: node.k8s.io/v1, kind: RuntimeClass, metadata: {name: kata}, scheduling: {tolerations: [{key: k, operator: Exists}]}} | set r spec(runtimeClassName: kata) |
                     a; limits Container max(cpu=1); pod r-0@a app=r limit(cpu=1) | set r limit(cpu=2) | LIMIT_RANGE
                     a; class s waits; unknown CLAIMS; quota q hard(requests.storage=1Gi) used(requests.storage=1Gi); pod r-0@a app=r | set r claims(s) |
+                    a; quota q hard(pods=1) used(pods=1); pod r-0@a app=r failed | set r | QUOTA_EXCEEDED
+                    a; quota q hard(pods=2) used(pods=2); pod r-0@a app=r | set r replicas(2) | QUOTA_EXCEEDED
                     """)
     void a_pod_is_admitted_or_refused(String cluster, String release, Reason reason) {
         assertRefused(cluster, release, reason);

@@ -52,6 +52,11 @@ class InstallTest {
                     a | set r replicas(2) spec(containers: [{ports: [{containerPort: 6379}]}]) | FITS | 2/1/2/1 | a: r-0 r-1
                     a; pod o@a cpu=5 | set r replicas(1) cpu=0 | FITS | 1/1/1/1 | a: r-0
                     a; pod o@a app=x | set r replicas(1) away(app=x, host, namespaceSelector=kubernetes.io/metadata.name=default) | DOES_NOT_FIT | 1/1/0/0 |
+                    a cpu=3; b cpu=2; pod x@b app=p hash=1 cpu=2; pod y@a app=q hash=1 cpu=3 | deploy p cpu=2; deploy q cpu=3 | FITS | 1/2/1/0, 1/2/1/0 | a: y, b: x
+                    a cpu=1; pod r-0@a app=r cpu=1 | set r cpu=2 | DOES_NOT_FIT | 1/1/0/0 | a: r-0
+                    a cpu=1; b; quota q hard(pods=1) used(pods=1); pod r-0@a app=r cpu=1 | set r cpu=2 | FITS | 1/2/1/1 | a: r-0
+                    a cpu=2; b cpu=1; pod r-1@a app=r cpu=1 | set r replicas(2) cpu=1 away(app=r, host) | FITS | 2/2/2/0 | a: r-1, b: r-0
+                    a | set r near(app=p, host); deploy p | FITS | 1/1/1/1, 1/1/1/1 | a: p-0 r-0
                     """)
     void a_release_is_placed_pod_by_pod(String cluster, String release, Fit verdict, String numbers, String picture) {
         Capacity capacity = capacity(cluster, release);

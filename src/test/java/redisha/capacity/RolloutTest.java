@@ -44,6 +44,7 @@ class RolloutTest {
                     a; quota q hard(requests.cpu=3) | deploy p replicas(3) cpu=1 surge(0) unavailable(1) | 0/1 | 3
                     a; b; class s waits; claim c class=s mode=ReadWriteOncePod | deploy p replicas(1) claim(c) | 1/0 | 0
                     a; b; class s waits; claim c class=s mode=ReadWriteOncePod | deploy p replicas(1) claim(c) recreate | 0/1 | 1
+                    a cpu=2; quota q hard(pods=3) | deploy p replicas(2) cpu=1 surge(1) unavailable(1) | 1/1 | 2
                     """)
     void a_deployment_moves_as_far_as_surge_and_nodes_go(String nodes, String deployment, String resolved, int moved) {
         Capacity capacity = capacity(nodes, deployment);
@@ -141,6 +142,7 @@ class RolloutTest {
                     set r replicas(3) sentinel; budget other maxUnavailable(0) | 0 |
                     set r replicas(5) sentinel; budget r maxUnavailable(3) | 3 | a drain may take 3 of 5 Sentinels at a time, and 3 are a majority
                     set r replicas(4) sentinel; budget r minAvailable(2) | 2 | a drain may take 2 of 4 Sentinels at a time, and 3 are a majority
+                    set r replicas(3) sentinel; deploy p replicas(3) haproxy; budget p maxUnavailable(2) | 2 |
                     """)
     void a_budget_lets_a_drain_go_on_and_keeps_the_majority(String release, int allowed, String wrong) {
         Rollout.Guard guard = capacity("a; b; c", release).rollout().budgets().get(0);

@@ -43,6 +43,7 @@ class SurvivalTest {
                     a; b | set r replicas(4) sentinel | NODE_LOST a, NODE_DRAINED a, NODE_LOST b, NODE_DRAINED b
                     a; b | daemon p haproxy |
                     a x=1; b | daemon p haproxy select(x=1) | NODE_LOST a
+                    a zone=1; b zone=2; c zone=3; d zone=1 | set r replicas(3) sentinel spread(app=r, host) | PLACE_LOST topology.kubernetes.io/zone=1
                     """)
     void a_majority_and_a_proxy_must_be_left(String cluster, String release, String fatal) {
         Survival survival = capacity(cluster, release).survival();

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,7 +19,6 @@ import redisha.command.Main;
 import redisha.manifest.ManifestReader;
 
 /** Each row has one note, or none if its last column is empty. Objects are set apart by semicolons. */
-@Tag("slow")
 class NotJudgedTest {
     private static final String NODE =
             "{apiVersion: v1, kind: Node, metadata: {name: a}, status: {allocatable: {cpu: 4, pods: 9}}}";

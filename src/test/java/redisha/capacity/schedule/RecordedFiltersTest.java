@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -21,7 +20,6 @@ import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
 
 /** Admission and the filters of volumes, against what a real API server and scheduler did. */
-@Tag("slow")
 class RecordedFiltersTest {
     private static final Path FOLDER = Path.of("src/test/resources/cluster-cases/filters");
     private static final Cluster CLUSTER = new ClusterSource.Files(List.of(FOLDER + "/cluster.yaml"))

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import redisha.finding.Finding;
@@ -25,7 +24,6 @@ import redisha.yaml.YamlReader;
  * Sentinel set-ups of many shapes. The comments at the top of each name its expected faults, all and no others. These are
  * model-labelled: no expert has checked them.
  */
-@Tag("slow")
 class SetUpsTest {
     private static final Path FOLDER = Path.of("src/test/resources/set-ups");
     private static final Pattern FAULT = Pattern.compile("(?m)^# (ha/[a-z0-9-]+): ");
