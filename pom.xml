@@ -648,9 +648,11 @@
     <profile>
       <id>pit</id>
       <properties>
-        <excludedGroups>servers,cluster,long</excludedGroups>
+        <!-- PIT runs each class of tests once more for each class that it changes, so only quick ones take part. -->
+        <excludedGroups>servers,cluster,slow</excludedGroups>
         <targetClasses>redisha.validate.rule.*,redisha.capacity.*,redisha.render.Checksum</targetClasses>
-        <targetTests>redisha.*Test</targetTests>
+        <targetTests>redisha.validate.rule.*Test,redisha.capacity.*Test,redisha.render.*Test</targetTests>
+        <lint.phase>none</lint.phase>
       </properties>
       <build>
         <plugins>
@@ -673,6 +675,9 @@
                 <jvmArg>-XX:+UseSerialGC</jvmArg>
                 <jvmArg>-XX:TieredStopAtLevel=1</jvmArg>
               </jvmArgs>
+              <!-- Only a static list names the method of a rule, so PIT would take it for initialisation and leave it out. -->
+              <features>-FSTATI</features>
+              <excludedMethods>&lt;clinit&gt;</excludedMethods>
               <outputFormats>HTML,CSV</outputFormats>
             </configuration>
           </plugin>
