@@ -9,6 +9,7 @@ import java.util.Random;
 import redisha.capacity.RunningPods.Snapshot;
 import redisha.capacity.schedule.JobPod;
 import redisha.capacity.schedule.Pod;
+import redisha.capacity.schedule.PodNeeds;
 import redisha.capacity.schedule.PodPlacement;
 import redisha.capacity.schedule.PodSet;
 import redisha.capacity.schedule.PodSet.NewPod;
@@ -30,10 +31,19 @@ final class InstallCheck {
     private final List<Pod> live;
     private final List<Member> members;
 
+    /** Some new pods ask for more than those that run. Otherwise the API server has admitted as much before. */
+    private final boolean grows;
+
     private InstallCheck(RunningPods running, List<Pod> live) {
         this.running = running;
         this.live = live;
         this.members = running.release().inOrder();
+        this.grows = running.release().sets().stream().anyMatch(set -> set.kept(live).stream()
+                .anyMatch(pod -> asksForMore(set.oneMore().pod().needs(), pod.needs())));
+    }
+
+    private static boolean asksForMore(PodNeeds wanted, PodNeeds old) {
+        return wanted.requests().exceeds(old.requests()) || wanted.limits().exceeds(old.limits());
     }
 
     /**
@@ -115,7 +125,10 @@ final class InstallCheck {
         for (int index = 0; index < there.size(); index++) {
             Pod pod = there.get(index);
             NewPod wanted = byName.getOrDefault(pod.name(), set.pods().get(index));
-            if (running.keep(wanted, pod.nodeName())) {
+            // The pod that runs has its claims already.
+            boolean isRefused =
+                    grows && running.state().refusal(wanted.pod(), List.of()).isPresent();
+            if (!isRefused && running.keep(wanted, pod.nodeName())) {
                 kept.add(PodPlacement.placed(wanted.pod().id(), pod.nodeName(), Map.of()));
             }
         }

@@ -98,12 +98,8 @@ record RunningPods(
         return node.node().labels().getOrDefault(Node.ZONE, "");
     }
 
-    /** Creates a pod in the place of one that runs; false when the API server refuses it, or it does not fit there. */
+    /** Creates a pod on a node; false when it does not fit there. */
     boolean keep(NewPod wanted, String node) {
-        // The pod that runs has its claims already.
-        if (state.refusal(wanted.pod(), List.of()).isPresent()) {
-            return false;
-        }
         state.create(wanted.pod(), wanted.claims());
         boolean fits = scheduler.fitting(wanted.pod()).contains(state.node(node));
         if (fits) {

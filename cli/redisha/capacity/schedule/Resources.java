@@ -126,6 +126,11 @@ public record Resources(Map<String, Long> amounts) {
         return amounts.isEmpty();
     }
 
+    /** Whether it has more of any resource. */
+    public boolean exceeds(Resources other) {
+        return amounts.keySet().stream().anyMatch(resource -> of(resource) > other.of(resource));
+    }
+
     Resources plus(Resources other) {
         return with(other, Resources::sum);
     }

@@ -94,8 +94,6 @@ class AdmissionTest {
                     a; quota q hard(requests.example.com/gpu=1) used(requests.example.com/gpu=2) | set r |
                     a; quota q hard(limits.cpu=1) | set r all(cpu=1) |
                     a; quota q hard(limits.cpu=1) | set r limit(cpu=1) overhead(cpu=100m) | QUOTA_EXCEEDED
-                    a; quota q hard(pods=1) used(pods=1); pod r-0@a app=r | set r |
-                    a; quota q hard(requests.cpu=2) used(requests.cpu=1); pod r-0@a app=r cpu=1 | set r cpu=2100m | QUOTA_EXCEEDED
                     a; quota q hard(pods=9); quota z hard(pods=0) | set r | QUOTA_EXCEEDED
                     a; class s waits; quota q hard(t.storageclass.storage.k8s.io/requests.storage=0) | set r claims(s) |
                     a; class s waits; quota q hard(persistentvolumeclaims=0) scope(NotTerminating) | set r claims(s) |
@@ -121,12 +119,33 @@ class AdmissionTest {
                     a; {apiVersion: node.k8s.io/v1, kind: RuntimeClass, metadata: {name: kata}, overhead: {podFixed: {cpu: 1}}} | set r spec(runtimeClassName: gvisor) | RUNTIME_CLASS
                     a; {apiVersion: node.k8s.io/v1, kind: RuntimeClass, metadata: {name: kata}, scheduling: {nodeSelector: {sandbox: kata}}} | set r spec(runtimeClassName: kata) | NODE_SELECTOR
                     a taint(k:NoSchedule); {apiVersion: node.k8s.io/v1, kind: RuntimeClass, metadata: {name: kata}, scheduling: {tolerations: [{key: k, operator: Exists}]}} | set r spec(runtimeClassName: kata) |
-                    a; limits Container max(cpu=1); pod r-0@a app=r limit(cpu=1) | set r limit(cpu=2) | LIMIT_RANGE
-                    a; class s waits; unknown CLAIMS; quota q hard(requests.storage=1Gi) used(requests.storage=1Gi); pod r-0@a app=r | set r claims(s) |
-                    a; quota q hard(pods=1) used(pods=1); pod r-0@a app=r failed | set r | QUOTA_EXCEEDED
-                    a; quota q hard(pods=2) used(pods=2); pod r-0@a app=r | set r replicas(2) | QUOTA_EXCEEDED
                     """)
     void a_pod_is_admitted_or_refused(String cluster, String release, Reason reason) {
+        assertRefused(cluster, release, reason);
+    }
+
+    /** Columns: cluster with the pods that run, release, why it does not fit. A webhook may have given those pods their amounts. */
+    @ParameterizedTest(name = "{0} | {1}")
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    a; quota q hard(pods=1) used(pods=1); pod r-0@a app=r | set r |
+                    a; quota q hard(requests.cpu=2) used(requests.cpu=1); pod r-0@a app=r cpu=1 | set r cpu=2100m | QUOTA_EXCEEDED
+                    a; limits Container max(cpu=1); pod r-0@a app=r limit(cpu=1) | set r limit(cpu=2) | LIMIT_RANGE
+                    a; class s waits; unknown CLAIMS; quota q hard(requests.storage=1Gi) used(requests.storage=1Gi); pod r-0@a app=r | set r claims(s) cpu=1 |
+                    a; quota q hard(pods=1) used(pods=1); pod r-0@a app=r failed | set r | QUOTA_EXCEEDED
+                    a; quota q hard(pods=2) used(pods=2); pod r-0@a app=r | set r replicas(2) | QUOTA_EXCEEDED
+                    a; quota q hard(count/pods=1) used(count/pods=1) hard(cpu=1) used(cpu=1); pod r-0@a app=r cpu=1 | set r cpu=1 |
+                    a; quota q hard(cpu=500m) used(cpu=1); pod r-0@a app=r cpu=1 | set r cpu=1 |
+                    a; quota q hard(memory=2Gi) used(memory=2Gi); pod r-0@a app=r memory=2Gi | set r memory=1Gi |
+                    a; quota q hard(cpu=9) used(cpu=1); pod r-0@a app=r cpu=1 | set r |
+                    a; limits Container max(cpu=1); pod r-0@a app=r limit(cpu=2) | set r limit(cpu=2) |
+                    a; quota q hard(count/pods=1) used(count/pods=1) hard(cpu=2) used(cpu=1); pod r-0@a app=r cpu=1 | set r cpu=2 |
+                    a; quota q hard(limits.memory=1Gi) used(limits.memory=1Gi); pod r-0@a app=r limit(memory=1Gi) | set r memory=1Gi limit(memory=2Gi) | QUOTA_EXCEEDED
+                    a; quota q hard(cpu=2) used(cpu=2); pod r-0@a app=r cpu=1; pod x@a app=p hash=1 cpu=1 | deploy p cpu=2; set r cpu=1 | QUOTA_EXCEEDED
+                    """)
+    void an_installed_release_is_admitted_again_when_it_asks_for_more(String cluster, String release, Reason reason) {
         assertRefused(cluster, release, reason);
     }
 
