@@ -7,7 +7,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import redisha.capacity.schedule.Cluster;
+import redisha.capacity.schedule.Notation;
 import redisha.capacity.schedule.Reason;
+import redisha.capacity.schedule.ReleaseNotation;
 
 /** What the API server refuses before the scheduler sees a pod: quotas, LimitRanges, classes and Pod Security. */
 class AdmissionTest {
@@ -181,6 +184,24 @@ class AdmissionTest {
                     """)
     void the_pod_of_a_job_has_to_be_admitted_too(String cluster, String release, Reason reason) {
         assertRefused(cluster, release, reason);
+    }
+
+    /** Columns: cluster, release, whether it is noted that a default limit is too small. */
+    @ParameterizedTest(name = "{0} | {1}")
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    limits Container limit(memory=8Mi) | set r sentinel | true
+                    limits Container limit(cpu=10m) | deploy p haproxy | true
+                    limits Container limit(memory=1Gi) | set r sentinel | false
+                    limits Container limit(memory=8Mi) | set r sentinel limit(memory=1Gi) | false
+                    """)
+    void a_default_limit_may_starve_a_container(String objects, String release, boolean noted) {
+        Cluster cluster = Notation.cluster(objects);
+
+        assertThat(cluster.smallLimits(ReleaseNotation.release(release, cluster)))
+                .hasSize(noted ? 1 : 0);
     }
 
     /** @param reason null if the release fits */

@@ -57,6 +57,7 @@ class InstallTest {
                     a cpu=1; b; quota q hard(pods=1) used(pods=1); pod r-0@a app=r cpu=1 | set r cpu=2 | FITS | 1/2/1/1 | a: r-0
                     a cpu=2; b cpu=1; pod r-1@a app=r cpu=1 | set r replicas(2) cpu=1 away(app=r, host) | FITS | 2/2/2/0 | a: r-1, b: r-0
                     a | set r near(app=p, host); deploy p | FITS | 1/1/1/1, 1/1/1/1 | a: p-0 r-0
+                    a zone=1 rack=1; b zone=2 | set r replicas(2) spread(app=r, zone) spread(app=r, rack) | FITS | 2/1/2/1 | a: r-0 r-1
                     """)
     void a_release_is_placed_pod_by_pod(String cluster, String release, Fit verdict, String numbers, String picture) {
         Capacity capacity = capacity(cluster, release);

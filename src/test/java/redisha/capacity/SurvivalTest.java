@@ -226,6 +226,18 @@ class SurvivalTest {
     }
 
     @Test
+    void the_other_pods_of_a_node_are_back_when_the_next_loss_is_tried() {
+        Capacity capacity = capacity("a; b; pod o@a cpu=3", "deploy p cpu=2");
+
+        capacity.drained("a");
+        capacity.without("kubernetes.io/hostname", "a");
+
+        assertThat(capacity.drained("b").moved())
+                .extracting(PodPlacement::isPlaced)
+                .containsExactly(false);
+    }
+
+    @Test
     void asking_changes_nothing() {
         Capacity capacity = capacity("a zone=1; b zone=2; c zone=3; d zone=3", REDIS + "; budget r maxUnavailable(1)");
         String before = ReleaseNotation.picture(capacity.picture());

@@ -203,6 +203,8 @@ haproxy-asks-wrong-port:
     - ConfigMap/proxy data.'haproxy.cfg'[:26379 check]: ':6379 check'
       ConfigMap/proxy data.'haproxy.cfg'[tcp-check send SENTINEL]: "tcp-check connect port 26379\n  tcp-check send SENTINEL"
     - ConfigMap/proxy data.'haproxy.cfg'[tcp-check send INFO]: "tcp-check connect port 26379\n  tcp-check connect\n  tcp-check send INFO"
+    - ConfigMap/cache data.'redis.conf': "port 6379\ntls-port 6380"
+      ConfigMap/proxy data.'haproxy.cfg'[:6379 check]: ':6380 check'
   breaks:
     - ConfigMap/cache data.'sentinel.conf': |
         port 26380
@@ -213,6 +215,10 @@ haproxy-asks-wrong-port:
       ConfigMap/proxy data.'haproxy.cfg'[R2 cache-announce-2:6379]: R2 cache-announce-2:6380
     - ConfigMap/proxy data.'haproxy.cfg'[:26379 check]: ':26379 check port 6379'
     - ConfigMap/proxy data.'haproxy.cfg'[tcp-check send SENTINEL]: "tcp-check connect port 6379\n  tcp-check send SENTINEL"
+    # The ConfigMap that both mount shows which release is behind these addresses.
+    - ConfigMap/proxy data.'haproxy.cfg'[cache-announce-0:6379]: 10.96.0.10:6380
+      ConfigMap/proxy data.'haproxy.cfg'[cache-announce-0:26379]: 10.96.0.10:26379
+      Deployment/proxy spec.template.spec.volumes[+]: {name: shared, configMap: {name: cache}}
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[announce-1.shop.svc:26379]: announce-1.shop.svc:26380
     - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[announce-0.shop.svc:6379]: announce-0.shop.svc:6380

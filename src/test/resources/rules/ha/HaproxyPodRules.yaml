@@ -55,6 +55,8 @@ haproxy-update-deadlocks:
 
 haproxy-stops-at-once:
   of: proxies
+  keeps:
+    - Deployment/proxy spec.template.spec.containers: [{name: logs, image: own, command: [tail]}, {name: proxy, image: 'haproxy:3.2', lifecycle: {preStop: {sleep: {seconds: 5}}}}]
   breaks:
     - Deployment/proxy spec.template.spec.containers[haproxy].lifecycle: null
   mutants:

@@ -1,11 +1,13 @@
 change-splits-members:
-  of: members
+  of: [members, apart]
   keeps:
     - ConfigMap/cache data.'redis.conf'[port 6379]: "port 6379\ntls-port 6380"
       StatefulSet/cache-server spec.template.spec.containers[redis].ports[+]: {name: redis-tls, containerPort: 6380}
     - StatefulSet/cache-server spec.replicas: 1
       StatefulSet/cache-server spec.template.spec.containers[sentinel].ports: [{name: sentinel, containerPort: 26380}]
     - StatefulSet/cache-server spec.template.spec.containers[redis].ports: [{name: redis-tls, containerPort: 6380}, {name: redis, containerPort: 6379}]
+    - StatefulSet/cache-server spec.template.spec.containers[redis].env: [{name: AUTH, valueFrom: {secretKeyRef: {name: cache, key: auth}}}]
+      StatefulSet/cache-server spec.template.spec.volumes[+]: {name: redisha-passwords, secret: {secretName: cache}}
   breaks:
     - StatefulSet/cache-server spec.template.spec.containers[redis].ports: [{name: redis-tls, containerPort: 6379}]
     - StatefulSet/cache-server spec.template.spec.containers[sentinel].ports: [{name: sentinel, containerPort: 26380}]
@@ -15,6 +17,8 @@ change-splits-members:
     - ConfigMap/cache data.'sentinel.conf'[port 26379]: "port 26379\ntls-port 26380\ntls-replication yes"
     - StatefulSet/cache-server spec.template.spec.containers[redis].env: [{name: AUTH, valueFrom: {secretKeyRef: {name: cache, key: auth}}}]
     - StatefulSet/cache-server spec.template.spec.containers[sentinel].env: [{name: SENTINELAUTH, valueFrom: {secretKeyRef: {name: cache, key: auth}}}]
+    # The other release of the input stays as it is.
+    - ConfigMap/files data.'sentinel.conf'[mymaster]: other
   mutants:
     - StatefulSet/orders-redis-ha-server spec.template.spec.containers[redis].ports[0].containerPort: 6380
     - StatefulSet/orders-redis-ha-server spec.template.spec.containers[redis].env[AUTH].valueFrom.secretKeyRef.name: other

@@ -14,6 +14,9 @@ haproxy-lends-certificate:
       ConfigMap/proxy data.'haproxy.cfg'[bind [::]:6379 v4v6]: bind EACH
     - ConfigMap/cache data.'redis.conf'[port 6379]: "port 0\ntls-port 6379\ntls-auth-clients optional"
       ConfigMap/proxy data.'haproxy.cfg'[fall 3]: ssl crt /tls/client.pem fall 3
+    - ConfigMap/cache data.'redis.conf'[port 6379]: "port 0\ntls-port 6379"
+      ConfigMap/proxy data.'haproxy.cfg'[fall 3]: ssl crt /tls/client.pem fall 3
+      ConfigMap/proxy data.'haproxy.cfg'[default_backend redis]: "default_backend redis\n  mode http"
   breaks:
     - ConfigMap/cache data.'redis.conf'[port 6379]: "port 0\ntls-port 6379"
       ConfigMap/proxy data.'haproxy.cfg'[fall 3]: ssl crt /tls/client.pem fall 3

@@ -4,6 +4,9 @@ too-few-members:
     - of: apart
       StatefulSet/redis: null
       StatefulSet/sentinel spec.replicas: 1
+    # The line 'sentinel monitor' says which Redis belongs to the Sentinels.
+    - of: apart
+      add: [{apiVersion: apps/v1, kind: Deployment, metadata: {name: sentinel-1}, spec: {template: {spec: {containers: [{name: redis, image: redis}]}}}}]
   breaks:
     - StatefulSet/cache-server spec.replicas: 1
     - StatefulSet/cache-server spec.replicas: 2
@@ -31,6 +34,10 @@ too-few-members:
       spec.replicas: 2
     - of: apart
       StatefulSet/sentinel spec.replicas: 1
+    # Without it, the names do.
+    - of: apart
+      ConfigMap/files data.'sentinel.conf'[redis-0.redis]: $MASTER
+      add: [{apiVersion: apps/v1, kind: Deployment, metadata: {name: sentinel-1}, spec: {template: {spec: {containers: [{name: redis, image: redis}]}}}}]
   mutants:
     - StatefulSet/orders-redis-ha-server spec.replicas: 1
     - StatefulSet/orders-redis-ha-server spec.replicas: 2
@@ -49,6 +56,14 @@ even-members:
     - of: pods
       spec.replicas: 4
       spec.template.spec.containers[sentinel]: {name: logs, image: own, ports: [{name: http, containerPort: 80}]}
+    - of: apart
+      StatefulSet/sentinel spec.replicas: 4
+      StatefulSet/sentinel metadata.namespace: blog
+      StatefulSet/redis metadata.namespace: shop
+    - of: pods
+      kind: Deployment
+      spec.replicas: 4
+      spec.template.spec.containers[sentinel]: {name: logs, image: own, ports: [{containerPort: 26379}]}
   breaks:
     - StatefulSet/cache-server spec.replicas: 4
   mutants:
@@ -83,6 +98,7 @@ members-scaled:
     - HorizontalPodAutoscaler/cache spec.minReplicas: ${MEMBERS}
     - HorizontalPodAutoscaler/cache spec.maxReplicas: 6
       StatefulSet/cache spec.template.spec.initContainers: null
+    - StatefulSet/cache spec.template.spec.initContainers[config].env[+]: {name: TZ, value: UTC}
   breaks:
     - HorizontalPodAutoscaler/cache spec.maxReplicas: 6
     - HorizontalPodAutoscaler/cache spec.minReplicas: null

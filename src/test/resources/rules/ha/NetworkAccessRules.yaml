@@ -464,6 +464,8 @@ policy-bars-sentinel:
               port 6380
             sentinel.conf: |
               sentinel monitor mymaster cache-0 6380 2
+    - StatefulSet/cache spec.template.spec.volumes: [{name: config, configMap: {name: cache}}]
+      add: [{apiVersion: v1, kind: ConfigMap, metadata: {name: cache}, data: {sentinel.conf: sentinel monitor mymaster cache-0 6380 2}}]
   mutants:
     - NetworkPolicy/orders-redis-ha-network-policy spec.ingress[0].ports[1]: null
     - NetworkPolicy/orders-redis-ha-network-policy spec.egress[0].ports[1].protocol: UDP

@@ -45,6 +45,10 @@ objects-renamed:
     - Service/cache metadata.name: cache-staging
       StatefulSet/cache metadata.name: cache-staging
       ConfigMap/cache data.'init.sh': SERVICE=cache
+    - ConfigMap/cache data.'sentinel.conf': port 26379
+      Service/cache metadata.name: staging-cache
+      StatefulSet/cache metadata.name: staging-cache
+      Deployment/proxy spec.template.spec.volumes[+]: {name: shared, configMap: {name: cache}}
   mutants:
     - about: ConfigMap/orders-redis-ha-configmap
       Deployment/orders-redis-ha-haproxy: null

@@ -94,6 +94,10 @@ master-auth-missing:
       ConfigMap/cache data.'redis.conf'[masterauth replace-default-auth]: null
     - ConfigMap/cache data.'redis.conf'[masterauth replace-default-auth]: null
       ConfigMap/cache data.'init.sh'[GROUP=mymaster]: redis-cli config set masterauth "$AUTH"
+    - of: apart
+      ConfigMap/files data.'redis.sh': null
+      ConfigMap/files data.'sentinel.conf'[sentinel resolve-hostnames yes]: sentinel auth-pass mymaster replace-me
+      StatefulSet/redis spec.template.spec.containers[redis]: {name: redis, image: bitnami/redis, env: [{name: REDIS_REPLICATION_MODE, value: master}, {name: REDIS_PASSWORD, valueFrom: {secretKeyRef: {name: cache, key: auth}}}]}
   breaks:
     - ConfigMap/cache data.'redis.conf'[masterauth replace-default-auth]: null
     - ConfigMap/cache data.'sentinel.conf'[sentinel auth-pass mymaster replace-default-auth]: null

@@ -143,6 +143,7 @@ replica-never-promoted:
       ConfigMap/cache data.'init.sh'[GROUP=mymaster]: EACH
     - StatefulSet/cache-server spec.replicas: 1
       ConfigMap/cache data.'init.sh'[GROUP=mymaster]: NEVER_MASTER=" "
+    - ConfigMap/cache data.'init.sh'[GROUP=mymaster]: grep -q master /data/role || echo 'replica-priority 0' >>/data/conf/redis.conf
   breaks:
     - ConfigMap/cache data.'redis.conf'[save 900 1]: replica-priority 0
     - ConfigMap/cache data.'redis.conf'[save 900 1]: slave-priority 0
@@ -159,6 +160,7 @@ replica-never-promoted:
         - "unused() { :; }\necho 'replica-priority 0' >>/data/conf/redis.conf"
         - NEVER_MASTER=" 1 2 "
       ConfigMap/cache data.'init.sh'[GROUP=mymaster]: EACH
+    - ConfigMap/cache data.'init.sh'[GROUP=mymaster]: "other() {\n  return\n}\necho 'replica-priority 0' >>/data/conf/redis.conf"
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'redis.conf'[appendonly yes]: |-
         appendonly yes
@@ -183,6 +185,10 @@ redis-bound-to-loopback:
     - ConfigMap/cache data.'sentinel.conf'[port 26379]: "protected-mode yes\nbind 0.0.0.0"
     - ConfigMap/cache data.'sentinel.conf'[port 26379]: protected-mode yes
       StatefulSet/cache-server spec.template.spec.containers[sentinel].image: redis:6.2
+    # All that the scripts of a Sentinel's own pod write is for Sentinel.
+    - each: ["echo 'bind 127.0.0.1' >>$CONF", "cat <<END >>$CONF\nbind 127.0.0.1\nEND"]
+      of: apart
+      StatefulSet/sentinel spec.template.spec.initContainers[copy].command: [sh, -c, EACH]
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'redis.conf'[port 6379]: |-
         port 6379
@@ -214,6 +220,8 @@ sentinel-command-disabled:
         port 26379
         sentinel rename-command mymaster CONFIG secret
     - ConfigMap/cache data.'redis.conf'[rename-command FLUSHALL]: rename-command ACL
+    - ConfigMap/cache data.'redis.conf'[rename-command FLUSHALL]: rename-command ACL
+      ConfigMap/cache data.'init.sh'[GROUP=mymaster]: sentinel_at "$host" acl setuser default ">$AUTH"
   breaks:
     - ConfigMap/cache data.'redis.conf'[rename-command FLUSHALL]: rename-command CONFIG
     - ConfigMap/cache data.'redis.conf'[rename-command FLUSHALL ""]: rename-command SLAVEOF secret-slaveof
@@ -275,6 +283,12 @@ replicas-accept-writes:
   of: members
   keeps:
     - ConfigMap/cache data.'redis.conf'[port 6379]: replica-read-only yes
+    - StatefulSet/cache-server spec.template.spec.containers[redis].args: [/scripts/redis.conf]
+      ConfigMap/cache data.'scratch.conf': replica-read-only no
+    - ConfigMap/cache data.'start.sh': "unused() {\n  redis-server --replica-read-only no\n}\nexec redis-server /data/conf/redis.conf"
+      StatefulSet/cache-server spec.template.spec.containers[redis].command: [sh, /scripts/start.sh]
+    - ConfigMap/cache data.'init.sh'[GROUP=mymaster]: "cat <<END >>/data/conf/sentinel.conf\nreplica-read-only no\nEND"
+    - ConfigMap/cache data.'init.sh'[GROUP=mymaster]: echo 'replica-read-only no' >>/data/conf/sentinel.conf
   breaks:
     - ConfigMap/cache data.'redis.conf'[port 6379]: slave-read-only no
   mutants:

@@ -434,6 +434,7 @@ sentinel-id-changes:
     - StatefulSet/sentinel spec.volumeClaimTemplates: null
       StatefulSet/sentinel spec.template.spec.volumes[+]: {name: data, emptyDir: {}}
     - StatefulSet/sentinel spec.template.spec.initContainers[copy].command: [cp, /files/sentinel.conf, /data/sentinel.conf]
+    - StatefulSet/sentinel spec.template.spec.initContainers[copy].command: [sh, -c, cp /files/* /data]
   mutants:
     - add:
         - {apiVersion: apps/v1, kind: Deployment, metadata: {name: watch, namespace: other}, spec: {replicas: 3, selector: {matchLabels: {app: watch}}, template: {metadata: {labels: {app: watch}}, spec: {containers: [{name: watch, image: redis, command: [sh, -c, 'echo sentinel monitor m 10.0.0.1 6379 2 >/tmp/s.conf; redis-sentinel /tmp/s.conf']}]}}}}

@@ -299,6 +299,8 @@ haproxy-speaks-plainly:
     - ConfigMap/cache data.'sentinel.conf'[port 26379]: "port 26379\ntls-port 26380"
     - ConfigMap/cache data.'sentinel.conf'[port 26379]: "port 0\ntls-port 26379"
       ConfigMap/proxy data.'haproxy.cfg'[default-server fall 1 rise 1]: default-server fall 1 rise 1 check-ssl
+    - ConfigMap/cache data.'sentinel.conf'[port 26379]: "port 0\ntls-port 26379"
+      ConfigMap/proxy data.'haproxy.cfg'[default-server check inter 1s]: default-server ssl check inter 1s
   breaks:
     - ConfigMap/cache data.'sentinel.conf'[port 26379]: |-
         port 0

@@ -24,7 +24,7 @@ public final class ReleaseNotation {
 
     /** The same with what the cluster's LimitRanges add. */
     public static ReleasePods release(String text, Cluster cluster) {
-        return ReleasePodsReader.read(manifests(text), "default", 37, cluster.admission());
+        return ReleasePodsReader.read(manifests(text), "default", 31, cluster.admission());
     }
 
     /** The same for a cluster that knows no {@code matchLabelKeys} of pod affinity. */
