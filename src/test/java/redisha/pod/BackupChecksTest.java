@@ -57,6 +57,8 @@ class BackupChecksTest extends ScriptChecks {
         members.askRedis(0, "ACL", "SETUSER", "default", "-sync", "-psync");
 
         assertFailed(backup("", "dump"), "the dump failed");
+        before(0, "redis-server", "exit 1");
+        assertFailed(backup("", "dump"), "the dump failed");
     }
 
     @Test
@@ -126,6 +128,7 @@ class BackupChecksTest extends ScriptChecks {
         fillStore();
 
         assertThat(backup("STORE=" + store, "list").output()).contains(OLDEST);
+        assertThat(backup("STORE=" + store, "cat " + OLDEST).output()).isEqualTo("earlier");
         assertThat(backup("STORE=" + store + "/new", "list").output()).doesNotContain(".rdb", "backup:");
         before(0, "rclone", "exit 1");
         assertFailed(backup("STORE=" + store, "list"), "the store is down");

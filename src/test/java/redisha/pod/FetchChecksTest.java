@@ -81,6 +81,22 @@ class FetchChecksTest extends ScriptChecks {
     }
 
     @Test
+    void half_a_dump_is_not_used_if_the_redis_then_stops_answering() throws IOException {
+        startOutside();
+        prepare("redis", "redis://" + OUTSIDE + ":" + outsidePort, ", timeout: 1");
+        before(0, "redis-cli", "echo half >/data/dump.rdb_; exit 1");
+        askOutside("CLIENT PAUSE 600000 ALL");
+
+        Members.Outcome outcome = restore();
+
+        assertFailed(outcome, "took longer than 1 s");
+        assertThat(outcome.output())
+                .as("the limit of the values counts, not that of Redis")
+                .doesNotContain("Timeout");
+        assertThat(members.data(0).toFile().list()).containsExactly("conf");
+    }
+
+    @Test
     void a_download_that_breaks_off_is_not_used() throws IOException {
         fromBucket("/dump.rdb");
         write(bucket.resolve("dump.rdb"), "backup");
@@ -111,6 +127,7 @@ class FetchChecksTest extends ScriptChecks {
     void a_folder_without_backups_is_no_backup() throws IOException {
         fromBucket("");
         write(bucket.resolve("notes.txt"), "text");
+        write(members.data(0).resolve("dump.rdb_"), "half, from a container that was killed");
 
         assertNothingFetched("is neither a file nor a folder with backups");
     }
@@ -132,22 +149,22 @@ class FetchChecksTest extends ScriptChecks {
 
     private void fromRedis(String login) throws IOException {
         startOutside();
-        prepare("redis", "redis://" + login + OUTSIDE + ":" + outsidePort);
+        prepare("redis", "redis://" + login + OUTSIDE + ":" + outsidePort, "");
     }
 
     private void fromBucket(String path) throws IOException {
-        prepare("s3", "s3://bucket" + path);
+        prepare("s3", "s3://bucket" + path, "");
         bucket = Files.createDirectories(buckets().resolve("bucket"));
     }
 
     /** No member is ready, so the Service has no address. */
-    private void prepare(String chosen, String source) throws IOException {
+    private void prepare(String chosen, String source, String more) throws IOException {
         kind = chosen;
         // With an endpoint the script uses rclone, also on a machine that has s3cmd.
         release(
                 1,
-                "restore: {%s: {source: '%s'%s}}"
-                        .formatted(kind, source, kind.equals("s3") ? ", endpoint: 'http://store.test'" : ""));
+                "restore: {%s: {source: '%s'%s}%s}"
+                        .formatted(kind, source, kind.equals("s3") ? ", endpoint: 'http://store.test'" : "", more));
         before(0, "getent", "exit 2");
     }
 

@@ -26,6 +26,7 @@ class JoinChecksTest extends ScriptChecks {
         copy(1, "");
         assertThat(round(0)).contains("copies");
         assertOldServerServes();
+        assertThat(members.data(0).resolve("conf/ready")).exists();
 
         try (Wire client = new Wire(OUTSIDE, outsidePort)) {
             requestSwitch();
@@ -35,6 +36,17 @@ class JoinChecksTest extends ScriptChecks {
         }
         assertTookOver("next");
         assertThat(round(0)).contains("own data").doesNotContain("took over");
+    }
+
+    @Test
+    void it_tells_its_redis_again_if_that_has_missed_the_order() throws IOException {
+        copy(1, "");
+        beforeCommand("*", "if [ -e /data/last-master ] && mkdir /dev/shm/once; then exit 1; fi");
+
+        requestSwitch();
+        round(0);
+
+        assertTookOver("copied");
     }
 
     @Test
@@ -135,6 +147,17 @@ class JoinChecksTest extends ScriptChecks {
         round(0);
 
         assertThat(members.role(0)).isEqualTo("master");
+        assertThat(members.data(0).resolve("conf/master")).doesNotExist();
+    }
+
+    @Test
+    void an_old_server_that_is_given_up_but_answers_takes_no_more_writes() throws IOException {
+        copy(1, "");
+        write(members.data(0).resolve("conf/master"), "");
+
+        round(0);
+
+        assertTookOver("copied");
     }
 
     @Test
@@ -155,6 +178,7 @@ class JoinChecksTest extends ScriptChecks {
         follow(1, members.address(0), port());
         init(1);
         Path ownData = members.data(1).resolve("last-master");
+        members.askRedis(1, "CONFIG", "SET", "replica-priority", "100");
         askOutside("CONFIG SET min-replicas-to-write 1000");
         round(1);
         assertThat(ownData).as("the first member still copies").doesNotExist();
@@ -163,11 +187,33 @@ class JoinChecksTest extends ScriptChecks {
         round(1);
         assertThat(ownData).as("the old server takes writes").doesNotExist();
         assertThat(askOutside("SET key next")).isEqualTo("OK");
+        assertThat(mayBePromoted(1)).isFalse();
 
         askOutside("CONFIG SET min-replicas-to-write 1000");
         round(1);
 
         assertThat(ownData).exists();
+        assertThat(mayBePromoted(1)).isTrue();
+    }
+
+    @Test
+    void the_others_may_be_promoted_only_when_the_sentinels_know_that_the_first_one_is_the_master() throws IOException {
+        copy(3, "");
+        follow(1, members.address(0), port());
+        init(1);
+        members.askRedis(1, "CONFIG", "SET", "replica-priority", "100");
+        members.askRedis(0, "REPLICAOF", "NO", "ONE");
+        members.askRedis(0, "SET", "key", "own");
+        Await.seen("own", () -> members.askRedis(1, "GET", "key"));
+        round(1);
+        assertThat(mayBePromoted(1)).isFalse();
+        startSentinel(0);
+        startSentinel(1);
+
+        round(1);
+
+        assertThat(mayBePromoted(1)).isTrue();
+        assertThat(members.data(1).resolve("last-master")).exists();
     }
 
     @Test
@@ -214,6 +260,17 @@ class JoinChecksTest extends ScriptChecks {
     }
 
     @Test
+    void the_link_to_the_old_server_has_tls_if_that_has_it() throws IOException {
+        prepare(1, "");
+
+        assertThat(join(0, "join_config $ADDRESS")).doesNotContain("tls");
+        assertThat(join(0, "TLS_REPLICATION=yes JOIN_TLS=''; join_config $ADDRESS"))
+                .contains("tls-replication no");
+        assertThat(join(0, "TLS_REPLICATION=no JOIN_TLS=--tls; join_config $ADDRESS"))
+                .contains("tls-replication yes");
+    }
+
+    @Test
     void an_old_server_that_has_restarted_is_blocked_again_unless_the_clients_have_moved_back() throws IOException {
         prepare(1, "");
         members.redisAlone(0);
@@ -225,9 +282,15 @@ class JoinChecksTest extends ScriptChecks {
         join(0, "join_as_master");
         assertThat(askOutside("SET key next")).isEqualTo("OK");
         Files.delete(mark);
+        askOutside("ACL SETUSER default -config|set");
+        assertThat(join(0, "join_as_master")).contains("refuses writes from now on: not confirmed");
+        askOutside("ACL SETUSER default +@all");
 
-        assertThat(join(0, "join_as_master")).contains("refuses writes from now on: OK");
+        try (Wire client = new Wire(OUTSIDE, outsidePort)) {
+            assertThat(join(0, "join_as_master")).contains("refuses writes from now on: OK");
 
+            assertThat(client.isOpen()).isFalse();
+        }
         assertThat(askOutside("SET key late")).isEqualTo(REFUSES);
         assertThat(join(0, "join_as_master")).isEmpty();
     }
@@ -249,6 +312,27 @@ class JoinChecksTest extends ScriptChecks {
         assertThat(members.runText(0, "cat /data/appendonlydir/*.aof | grep -ci flushall")
                         .output())
                 .isEqualTo("0\n");
+        write(members.data(0).resolve("last-master"), "1 cache-announce-0\n");
+        askOutside("CONFIG RESETSTAT");
+        join(0, "join_stop");
+        assertThat(askOutside("INFO commandstats"))
+                .as("after the move a pause is not its own")
+                .doesNotContain("unpause");
+    }
+
+    @Test
+    void the_files_are_rewritten_once_after_a_flush_even_if_redis_refuses_that_at_first() throws IOException {
+        copy(1, "");
+        askOutside("FLUSHALL");
+        Await.seen("0", () -> members.askRedis(0, "DBSIZE"));
+        members.askRedis(0, "ACL", "SETUSER", "default", "-bgrewriteaof");
+
+        join(0, String.join("\n", ROUND, "tell_redis acl setuser default +@all", ROUND, ROUND));
+
+        assertThat(members.askRedis(0, "INFO", "commandstats")).contains("cmdstat_bgrewriteaof:calls=1,");
+        members.askRedis(0, "CONFIG", "SET", "appendonly", "no");
+        round(0);
+        assertThat(members.askRedis(0, "INFO", "commandstats")).contains("cmdstat_bgrewriteaof:calls=1,");
     }
 
     private void prepare(int replicas, String values) throws IOException {
@@ -309,6 +393,10 @@ class JoinChecksTest extends ScriptChecks {
         return guard;
     }
 
+    private boolean mayBePromoted(int index) {
+        return members.askRedis(index, "CONFIG", "GET", "replica-priority").endsWith("\n100");
+    }
+
     private int port() {
         return members.release().redis().ports().plain();
     }
@@ -344,6 +432,7 @@ class JoinChecksTest extends ScriptChecks {
         assertThat(members.role(0)).isEqualTo("master");
         assertThat(members.askRedis(0, "GET", "key")).isEqualTo(lastWrite);
         assertThat(members.data(0).resolve("last-master")).exists();
+        assertThat(members.data(0).resolve("conf/switch")).doesNotExist();
         assertThat(askOutside("SET key late")).isEqualTo(REFUSES);
     }
 }

@@ -135,6 +135,17 @@ class ReplaceChecksTest extends ScriptChecks {
     }
 
     @Test
+    void the_guard_waits_until_a_slow_sentinel_can_begin_no_failover() throws IOException {
+        start();
+        members.askSentinel(0, "SENTINEL", "SET", "mymaster", "quorum", "1");
+        before(0, "redis-cli", "sleep 0.3");
+
+        assertSucceeded(inGuard(0, "replace.sh", "prevent_failover"));
+
+        assertThat(members.askSentinel(0, "SENTINEL", "MASTER", "mymaster")).contains("quorum\n2\n");
+    }
+
+    @Test
     void redis_does_not_start_as_master_once_its_sentinel_no_longer_names_it() throws IOException {
         start();
         before(
