@@ -1,5 +1,17 @@
 change-splits-members:
-  of: [members, apart]
+  of:
+    - members
+    - apart
+    - apiVersion: apps/v1
+      kind: StatefulSet
+      metadata: {name: orders}
+      spec:
+        replicas: 3
+        template:
+          spec:
+            containers:
+              - {name: redis, command: [redis-server]}
+              - {name: sentinel, command: [redis-sentinel, /data/sentinel.conf, --sentinel, monitor, orders, orders-0, '6379', '2']}
   keeps:
     - ConfigMap/cache data.'redis.conf'[port 6379]: "port 6379\ntls-port 6380"
       StatefulSet/cache-server spec.template.spec.containers[redis].ports[+]: {name: redis-tls, containerPort: 6380}
@@ -17,7 +29,7 @@ change-splits-members:
     - ConfigMap/cache data.'sentinel.conf'[port 26379]: "port 26379\ntls-port 26380\ntls-replication yes"
     - StatefulSet/cache-server spec.template.spec.containers[redis].env: [{name: AUTH, valueFrom: {secretKeyRef: {name: cache, key: auth}}}]
     - StatefulSet/cache-server spec.template.spec.containers[sentinel].env: [{name: SENTINELAUTH, valueFrom: {secretKeyRef: {name: cache, key: auth}}}]
-    # The other release of the input stays as it is.
+    # The other releases of the input stay as they are.
     - ConfigMap/files data.'sentinel.conf'[mymaster]: other
   mutants:
     - StatefulSet/orders-redis-ha-server spec.template.spec.containers[redis].ports[0].containerPort: 6380

@@ -14,6 +14,11 @@ names-other-namespace:
     - Certificate/cache spec: {secretName: other, dnsNames: [cache.prod.svc]}
     - Certificate/cache spec.dnsNames: [cache.prod.svc]
       Certificate/cache metadata.namespace: prod
+    # The proxies of redisha look for the announce Services in the namespace of their pod.
+    - Service/cache metadata.name: cache-announce-0
+      ConfigMap/proxy data.'settings.sh': FULL_NAME=cache
+      ConfigMap/proxy data.'haproxy.cfg': "backend redis\n  tcp-check expect string role:master\n  server R0 cache-announce-0.prod.svc:6379 check"
+      Deployment/proxy spec.template.spec.containers[haproxy].env: [{name: POD_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}]
   breaks:
     - ConfigMap/proxy data.'haproxy.cfg': |
         backend redis

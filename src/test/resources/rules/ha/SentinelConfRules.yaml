@@ -176,6 +176,7 @@ group-name-differs:
       ConfigMap/proxy data.'haproxy.cfg'[get-master-addr-by-name\ mymaster\r\nQUIT\r\n]: get-master-addr-by-name\ orders\r\nQUIT\r\n
     - StatefulSet/cache-server metadata.namespace: cache
       add: [{apiVersion: v1, kind: Pod, metadata: {name: shop, namespace: shop}, spec: {containers: [{name: shop, env: [{name: REDIS_MASTER_NAME, value: other}]}]}}]
+    - ConfigMap/cache data.'init.sh'[GROUP=mymaster]: GROUP=$NAME
   breaks:
     - ConfigMap/cache data.'init.sh'[GROUP=mymaster]: GROUP=orders
     - ConfigMap/proxy data.'haproxy.cfg'[get-master-addr-by-name\ mymaster]: get-master-addr-by-name\ cache
