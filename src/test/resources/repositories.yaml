@@ -1245,3 +1245,66 @@ one overlay of two adds the key that a pod asks for:
     <<: *asking
     test/kustomization.yaml: "resources: [../base]"
   finds: [WARNING api/missing-data-key base/web.yaml, INFO input/patch prod/region.yaml]
+
+a file with a directive of kustomize is a patch, though nothing lists it:
+  files:
+    gone.yaml: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec: {template: {spec: {containers: [{name: logs, $patch: delete}]}}}
+  finds: [INFO input/patch gone.yaml]
+
+a patch may mount a volume of the base, and images may name what a patch has set:
+  files:
+    base/kustomization.yaml: "resources: [web.yaml]"
+    base/web.yaml: |
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: web}
+      spec:
+        containers: [{name: web, image: "web:1", volumeMounts: [{name: tmp, mountPath: /tmp}]}]
+        volumes: [{name: tmp, emptyDir: {}}]
+    prod/kustomization.yaml: |
+      resources: [../base]
+      patches:
+        - patch: "{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: web, volumeMounts: [{name: tmp, mountPath: /run}]}]}}"
+        - {target: {kind: Pod}, patch: "[{op: replace, path: /spec/containers/0/image, value: 'shop:1'}]"}
+      images: [{name: shop, newTag: "2"}]
+  finds: [INFO input/kustomized prod/kustomization.yaml]
+
+a patch may name an object that another one has renamed:
+  files:
+    kustomization.yaml: |
+      resources: [web.yaml]
+      patches:
+        - {target: {kind: Deployment, name: web}, patch: "[{op: replace, path: /metadata/name, value: shop}]"}
+        - patch: "{apiVersion: apps/v1, kind: Deployment, metadata: {name: shop}, spec: {replicas: 2}}"
+    web.yaml: *web
+  finds: [INFO input/kustomized kustomization.yaml]
+
+an overlay may delete an object of its base to bring its own:
+  files:
+    base/kustomization.yaml: "resources: [web.yaml]"
+    base/web.yaml: *web
+    without/kustomization.yaml: |
+      resources: [../base]
+      patches: [{patch: "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, $patch: delete}"}]
+    prod/kustomization.yaml: "resources: [../without, web.yaml]"
+    prod/web.yaml: *web
+  finds: [INFO input/kustomized without/kustomization.yaml]
+
+operations need a target, and a patch with a target has its keys checked:
+  files:
+    a/kustomization.yaml: |
+      {resources: [web.yaml], patches: [{patch: "[{op: remove, path: /spec/selector}]"}]}
+    a/web.yaml: *web
+    b/kustomization.yaml: |
+      resources: [web.yaml]
+      patches: [{target: {kind: Deployment}, patch: "{apiVersion: apps/v1, kind: Any, metadata: {name: any}, spec: {replica: 2}}"}]
+    b/web.yaml: *web
+  finds:
+    - ERROR kustomize/bad-patch a/kustomization.yaml
+    - ERROR schema/unknown-key b/kustomization.yaml
+    - INFO input/kustomized a/kustomization.yaml
+    - INFO input/kustomized b/kustomization.yaml
