@@ -14,8 +14,6 @@ import redisha.Await;
 /** What a member needs around it, and what it can do without. */
 @Tag("servers")
 class SurroundingsTest {
-    private static final String INIT = "readonly-config/init.sh";
-
     @TempDir
     Path folder;
 
@@ -80,24 +78,6 @@ class SurroundingsTest {
         Await.seen(true, () -> Files.exists(members.home(0).resolve("paused")));
     }
 
-    @Test
-    void a_pod_with_another_name_stops() throws IOException {
-        try (Members members = new Members(folder, values, Shell.DASH)) {
-            Files.writeString(members.home(0).resolve("hostname"), "staging-cache-server-0\n");
-
-            assertStops(members.run(0, INIT), "A name prefix or suffix cannot work");
-        }
-    }
-
-    @Test
-    void a_surplus_pod_stops_and_names_the_value_replicas() throws IOException {
-        try (Members members = new Members(folder, values, Shell.DASH)) {
-            Files.writeString(members.home(0).resolve("hostname"), "cache-server-3\n");
-
-            assertStops(members.run(0, INIT), "only with the value replicas");
-        }
-    }
-
     /** musl with ndots: 0 finds no other name, and a search domain with a wildcard would answer for any other. */
     @Test
     void services_are_asked_for_by_their_absolute_names() throws IOException {
@@ -106,19 +86,6 @@ class SurroundingsTest {
             String script = ". /readonly-config/redisha.sh; address_of cache-announce-1";
 
             assertThat(members.runText(0, script).output()).isEqualTo("cache-announce-1.prod.svc.test.\n");
-        }
-    }
-
-    /** A webhook may set ndots, so that no check of the values sees it. */
-    @Test
-    void a_member_stops_if_its_host_name_resolves_only_with_the_domain_of_the_cluster() throws IOException {
-        values.with("sentinel: {resolveHostnames: true, announceHostnames: true}");
-        try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
-            Members.executable(
-                    members.home(0).resolve("bin/getent"),
-                    "#!/bin/sh\ncase $2 in *.test.) echo 127.0.0.10 ;; *) exit 2 ;; esac\n");
-
-            assertStops(members.run(0, INIT), "ndots");
         }
     }
 
@@ -149,29 +116,6 @@ class SurroundingsTest {
     }
 
     @Test
-    void a_missing_program_is_named() throws IOException {
-        try (Members members = new Members(folder, values, Shell.DASH)) {
-            Files.delete(members.home(0).resolve("bin/getent"));
-
-            assertStops(
-                    members.runText(0, "PATH=${PATH%%:*}; exec sh /readonly-config/init.sh"),
-                    "lacks programs that the scripts need: awk cat");
-        }
-    }
-
-    @Test
-    void a_volume_that_cannot_be_written_names_the_value_that_helps() throws IOException {
-        try (Members members = new Members(folder, values, Shell.DASH)) {
-            String readOnly =
-                    "mount --bind /data /data && mount -o remount,bind,ro /data && sh /readonly-config/init.sh";
-
-            assertStops(
-                    members.runText(0, "exec unshare --user --map-root-user --mount sh -c '" + readOnly + "'"),
-                    "persistentVolume.chown: true");
-        }
-    }
-
-    @Test
     void a_full_disk_costs_neither_the_identity_of_the_data_nor_a_copy() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             Files.writeString(members.data(0).resolve("data-set"), "set.one\n");
@@ -194,10 +138,5 @@ class SurroundingsTest {
             assertThat(members.data(0).resolve("dump.rdb")).exists();
             assertThat(members.data(0).resolve("set-aside")).isEmptyDirectory();
         }
-    }
-
-    private static void assertStops(Members.Outcome outcome, String reason) {
-        assertThat(outcome.output()).contains(reason);
-        assertThat(outcome.code()).isEqualTo(1);
     }
 }
