@@ -70,7 +70,7 @@ class StartChecksTest extends MemberChecks {
         start.runTo(" ping");
         startRedis(0);
 
-        assertThat(start.finish()).doesNotContain("failover");
+        assertThat(start.finish()).doesNotContain("asked the Sentinel");
         assertThat(key(0)).isEqualTo("own");
     }
 
@@ -108,7 +108,7 @@ class StartChecksTest extends MemberChecks {
         start.runTo(" ping");
         startRedis(0);
 
-        assertThat(start.finish()).doesNotContain("failover");
+        assertThat(start.finish()).doesNotContain("asked the Sentinel");
         assertThat(setAside(0)).contains("other-data-set/" + APPENDED);
         run(0, "tend_set_aside");
         assertThat(members.askRedis(0, "INFO", "errorstats")).as("the alert").contains("SETASIDE");
