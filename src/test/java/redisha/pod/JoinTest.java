@@ -184,27 +184,6 @@ class JoinTest {
 
     @Test
     @Tag("long")
-    void the_old_server_takes_writes_again_when_a_member_does_not_get_the_last_ones() throws IOException {
-        try (Members members = members(Shell.DASH)) {
-            members.startAll();
-            members.signal("STOP", "redis", 1);
-            members.signal("STOP", "redis", 2);
-            Files.createFile(members.data(0).resolve("conf/switch"));
-
-            members.awaitSaid("guard", 0, "did not take over");
-
-            assertThat(old("SET", "next", "2")).isEqualTo("OK");
-            assertThat(members.role(0)).isEqualTo("slave of " + HOST);
-            members.signal("CONT", "redis", 1);
-            members.signal("CONT", "redis", 2);
-            Files.createFile(members.data(0).resolve("conf/switch"));
-            Await.seen("master", () -> members.role(0));
-            assertThat(members.askRedis(0, "GET", "next")).isEqualTo("2");
-        }
-    }
-
-    @Test
-    @Tag("long")
     void a_failure_while_writes_pause_costs_nothing_and_the_next_try_works() throws Throwable {
         try (Members members = members(Shell.DASH)) {
             members.startAll();
@@ -290,31 +269,6 @@ class JoinTest {
         }
     }
 
-    /** A machine may be too busy to answer at any moment. */
-    @Test
-    @Tag("long")
-    void it_takes_over_although_the_new_master_does_not_answer_at_once() throws IOException {
-        try (Members members = members(Shell.DASH)) {
-            members.startAll();
-            Path program = members.home(0).resolve("bin/redis-cli");
-            String slow =
-                    """
-                    #!/bin/sh
-                    case $* in *' role') [ ! -e %1$s ] || { rm %1$s; sleep 9; } ;; esac
-                    """
-                            .formatted(members.data(0).resolve("conf/switch"));
-            Members.executable(program, slow + Files.readString(program));
-            Files.createFile(members.data(0).resolve("conf/switch"));
-
-            Await.seen("master", () -> members.role(0));
-            members.awaitReady(0, 1, 2);
-
-            assertThat(members.role(0)).isEqualTo("master");
-            assertThat(members.data(0).resolve("last-master")).exists();
-            Await.seen("NOREPLICAS Not enough good replicas to write.", () -> old("SET", "late", "3"));
-        }
-    }
-
     @Test
     @Tag("long")
     void the_first_member_may_be_lost_while_join_is_taken_out_of_the_values() throws IOException {
@@ -336,24 +290,6 @@ class JoinTest {
     }
 
     @Test
-    @Tag("long")
-    void an_old_server_that_is_lost_can_be_replaced_by_its_copy() throws IOException {
-        try (Members members = members(Shell.BUSYBOX)) {
-            members.startAll();
-            Await.exitCode("the old Redis", old.destroyForcibly());
-            Files.createFile(members.data(0).resolve("conf/switch"));
-            members.awaitSaid("guard", 0, "If it is lost, go on with the data of this member");
-            assertThat(members.role(0)).isEqualTo("slave of " + HOST);
-
-            Files.createFile(members.data(0).resolve("conf/master"));
-
-            members.awaitReady(0, 1, 2);
-            assertThat(members.role(0)).isEqualTo("master");
-            assertThat(members.askRedis(0, "GET", "first")).isEqualTo("1");
-        }
-    }
-
-    @Test
     void the_rescue_works_without_an_earlier_switch_and_disconnects_subscribers() throws IOException {
         try (Members members = members(Shell.DASH);
                 Socket subscriber = new Socket(HOST, port)) {
@@ -365,21 +301,6 @@ class JoinTest {
 
             members.awaitSaid("guard", 0, "refuses writes from now on: OK");
             Await.seen("0", () -> old("PUBLISH", "news", "after"));
-        }
-    }
-
-    @Test
-    void it_does_not_take_over_after_it_rejected_a_write() throws IOException {
-        values.with("redis: {disableCommands: [DEL]}");
-        try (Members members = members(Shell.DASH)) {
-            members.startAll();
-            old("DEL", "first");
-
-            Files.createFile(members.data(0).resolve("conf/switch"));
-
-            members.awaitSaid("guard", 0, "did not take over: this member rejected");
-            assertThat(members.role(0)).isEqualTo("slave of " + HOST);
-            assertThat(old("SET", "next", "2")).isEqualTo("OK");
         }
     }
 

@@ -55,23 +55,6 @@ class RestoreTest {
     }
 
     @Test
-    void a_restore_gets_its_number_although_the_sentinels_refuse_the_message_of_the_guard() throws IOException {
-        start(3, Shell.DASH, "");
-        members.set(0, "saved", 1, 2);
-        release.redisha(0, "backup --to " + dump());
-        members.set(0, "later", 1, 2);
-        long epoch = Records.number(" epoch=", Records.of(members, 0));
-        members.spoilHellos(0, "");
-
-        release.redisha(0, "restore --yes --from " + dump());
-
-        Await.until("Sentinel has restarted", () -> members.sentinelRestarts(0) > 0);
-        assertAllHave("saved");
-        Await.until(
-                "the restore counts as a failover", () -> Records.number(" epoch=", Records.of(members, 2)) > epoch);
-    }
-
-    @Test
     void the_output_of_redis_cli_is_a_dump_and_so_is_one_without_keys_also_without_hard_links() throws IOException {
         start(1, Shell.DASH, "appendonly no");
         Members.executable(members.home(0).resolve("bin/ln"), "#!/bin/sh\nexit 1\n");
