@@ -41,7 +41,6 @@ class DataSetTest {
     }
 
     @Test
-    @Tag("long")
     void the_only_copy_is_set_aside_if_the_other_master_has_keys() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.startLevel();

@@ -50,7 +50,6 @@ class HandOverTest {
 
     /** A replica whose writes are paused answers the guard, but runs no command of its master. */
     @Test
-    @Tag("long")
     void a_successor_that_falls_behind_at_the_last_moment_gets_every_write_first() throws IOException {
         try (Members members = new Members(folder, values.withSlowSentinels(), Shell.BUSYBOX);
                 Writes writes = new Writes(members)) {
@@ -95,7 +94,6 @@ class HandOverTest {
     }
 
     @Test
-    @Tag("long")
     void a_sentinel_is_asked_when_redis_refuses_to_swap_the_roles() throws IOException {
         values.with("redis: {disableCommands: [FAILOVER]}");
         try (Members members = new Members(folder, values.withSlowSentinels(), Shell.DASH);

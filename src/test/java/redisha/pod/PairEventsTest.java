@@ -33,6 +33,12 @@ class PairEventsTest {
         assertThat(roundTrip).as("the round trip that the seed has chosen").isPositive();
     }
 
+    @Test
+    void a_replaced_source_that_cannot_reach_the_new_source_stops_taking_writes(@TempDir Path folder)
+            throws IOException {
+        PairJudgeTest.play(SEED_WITH_DELAY, List.of(PairEvent.ONE_WAY_RETURN), folder);
+    }
+
     @Tag("long")
     @ParameterizedTest(name = "seed {0}: {1}")
     @MethodSource("storiesWithEachEventOnce")

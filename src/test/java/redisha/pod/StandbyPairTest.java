@@ -93,7 +93,6 @@ class StandbyPairTest {
     }
 
     @Test
-    @Tag("long")
     void a_replica_of_the_old_source_takes_no_write_if_it_is_promoted_before_its_guard_acts() throws IOException {
         start(Shell.BASH, null);
         Await.containing("side=source", () -> east.members().askRedis(1, "CONFIG", "GET", "proc-title-template"));
@@ -107,7 +106,6 @@ class StandbyPairTest {
     }
 
     @Test
-    @Tag("long")
     void after_a_disaster_the_old_source_sets_aside_what_only_it_has() throws IOException {
         start(Shell.DASH, null);
         west.crash();
