@@ -22,17 +22,17 @@ class ShellsTest {
     @TempDir
     Path folder;
 
-    /** The other tests of the scripts have the BusyBox of this machine's distribution, which is older. */
-    @Test
-    void a_release_lives_with_the_shell_and_tools_of_the_newest_busybox() throws IOException {
-        liveWithBusybox("newest");
+    /** The default images have 1.37. */
+    @ParameterizedTest
+    @ValueSource(strings = {"1.37", "newest"})
+    void a_release_lives_with_the_shell_and_tools_of_busybox(String version) throws IOException {
+        liveWithBusybox(version);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"1.35", "1.37"})
+    @Test
     @Tag("long")
-    void so_it_does_with_an_older_busybox(String version) throws IOException {
-        liveWithBusybox(version);
+    void so_it_does_with_an_older_busybox() throws IOException {
+        liveWithBusybox("1.35");
     }
 
     private void liveWithBusybox(String version) throws IOException {
