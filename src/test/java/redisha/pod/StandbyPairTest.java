@@ -138,7 +138,7 @@ class StandbyPairTest {
         east.restart();
         east.set("second");
         west.awaitCopy("second");
-        // A crash in the middle of a round is the gap that docs/internals/standby.md describes. A calm guard is in no round.
+        // A crash in the middle of a round is the gap that docs/internals/standby.md describes.
         west.awaitLine("conf/side-note", "calm=yes");
 
         east.crash();
