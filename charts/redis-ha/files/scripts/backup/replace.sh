@@ -95,7 +95,7 @@ count_as_failover() {
 
 
 give_up() {
-    rm -f /data/restore/*.new
+    rm -f $ROLLBACK /data/restore/*.new
 
     if [ "$(info_field rdb_last_bgsave_status)" = err ]; then redis_at localhost bgsave; fi
     resume_writes
