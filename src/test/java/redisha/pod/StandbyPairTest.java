@@ -138,10 +138,10 @@ class StandbyPairTest {
         east.restart();
         east.set("second");
         west.awaitCopy("second");
-        // A crash in the middle of a round is the gap that docs/internals/standby.md describes.
-        west.awaitLine("conf/side-note", "calm=yes");
 
         east.crash();
+        // An install takes longer than the gap of 8 s that docs/internals/standby.md describes.
+        west.awaitLine("conf/side-note", "other=silent");
         List.of(0, 1, 2).forEach(east.members()::emptyDisk);
         east.members().startAll();
         west.awaitLine("conf/waiting", "has come back empty");
