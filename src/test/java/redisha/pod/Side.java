@@ -138,6 +138,12 @@ final class Side implements AutoCloseable {
 
     void awaitSource() {
         awaitLine("side", "side=source");
+        // A member that may have more than the successor ends its Redis, to be compared at its start.
+        Await.until("each member is the master or copies it", () -> {
+            members.restartEndedRedis();
+            return askAll("INFO", "replication").stream()
+                    .allMatch(info -> info.contains("role:master") || info.contains("master_link_status:up"));
+        });
         Await.containing("is master", () -> proxy.page("/readyz"));
         awaitLine("in-sync", "whole=yes");
         members.awaitReady(0, 1, 2);
