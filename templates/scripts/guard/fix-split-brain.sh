@@ -34,20 +34,6 @@ await_stop() {
     return 0
 }
 
-# The hooks of Redis and Sentinel wait for the file.
-stop() {
-    local end
-    end=$(($(date +%s) + HAND_OVER_SECONDS))
-    if [ -n "$JOIN_HOST" ]; then join_stop; fi
-    if ! is_standby; then leave; fi
-    prepare_end "$end"
-    end_on_rejection || true
-    record_end || true
-    # The pause of a master is short, and must last until Redis ends.
-    prepare_end "$end"
-    : >/data/conf/stopped
-}
-
 # Shells have had bugs in what they do after a signal: BusyBox 1.38.0 spins in 'read', and bash 5.2 misreads a command substitution.
 # So only this shell catches one, and from then on it only waits. Its last background process is the loop.
 pass_on_signal() {

@@ -1,6 +1,20 @@
 # How a master hands over. Writes wait meanwhile, and the successor has all of them before it is promoted.
 # shellcheck shell=sh disable=SC3043
 
+# stop: the last work of a guard. The hooks of Redis and Sentinel wait for the file.
+stop() {
+    local end
+    end=$(($(date +%s) + HAND_OVER_SECONDS))
+    if [ -n "$JOIN_HOST" ]; then join_stop; fi
+    if ! is_standby; then leave; fi
+    prepare_end "$end"
+    end_on_rejection || true
+    record_end || true
+    # The pause of a master is short, and must last until Redis ends.
+    prepare_end "$end"
+    : >/data/conf/stopped
+}
+
 # leave: the pod stops. HAProxy sends no more readers here, and those that are connected go to another member.
 leave() {
     local seen end spread

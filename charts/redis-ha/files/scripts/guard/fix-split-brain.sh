@@ -35,20 +35,6 @@ await_stop() {
 }
 
 
-stop() {
-    local end
-    end=$(($(date +%s) + HAND_OVER_SECONDS))
-    if [ -n "$JOIN_HOST" ]; then join_stop; fi
-    if ! is_standby; then leave; fi
-    prepare_end "$end"
-    end_on_rejection || true
-    record_end || true
-
-    prepare_end "$end"
-    : >/data/conf/stopped
-}
-
-
 
 pass_on_signal() {
     trap '' TERM INT

@@ -75,7 +75,7 @@ yield_to() (
 
     case $(ask_successor pubsub numsub redisha:promote) in *,[1-9]) ;; *) return 1 ;; esac
     await_copy >/dev/null || return
-    hold_clients ask_master || return
+    hold_clients ask_master
 
     if ! last=$(stop_writes) || ! { store_side "$CHANGED_SIDE upto=$last" || is_standby; }; then
         if follows localhost "${NOBODY% *}"; then tell_redis replicaof no one; fi

@@ -2,6 +2,20 @@
 # shellcheck shell=sh disable=SC3043
 
 
+stop() {
+    local end
+    end=$(($(date +%s) + HAND_OVER_SECONDS))
+    if [ -n "$JOIN_HOST" ]; then join_stop; fi
+    if ! is_standby; then leave; fi
+    prepare_end "$end"
+    end_on_rejection || true
+    record_end || true
+
+    prepare_end "$end"
+    : >/data/conf/stopped
+}
+
+
 leave() {
     local seen end spread
     if [ "$REPLICAS" -eq 1 ]; then return 0; fi
