@@ -16,6 +16,7 @@ import redisha.yaml.YamlReader;
 
 /** What the other pods take of the members' placement, with {@code render} and with Helm. */
 @Tag("slow")
+@Tag("background")
 class InheritedPlacementTest extends Upgrades {
     private static final String TOLERATES = "tolerations: [{key: members, operator: Exists}]\n";
     private static final String POD = "/spec/template/spec";

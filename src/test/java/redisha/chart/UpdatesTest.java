@@ -22,6 +22,7 @@ import redisha.CommandRun;
 
 /** {@code helm upgrade}, {@code render --from} and {@code validate --from} get each update of {@code settings/updates.txt}. */
 @Tag("cases")
+@Tag("background")
 class UpdatesTest extends Upgrades {
     private static final String RULES =
             "--only api/stateful-set-field-changed --only ha/image-cannot-read-data --only ha/change-splits-members";

@@ -21,6 +21,7 @@ import redisha.capacity.schedule.Notation;
 /** What holds for every offer, in clusters of chance; the seed is the number of the case. */
 @Tag("cases")
 @Tag("slow")
+@Tag("background")
 class AdvicePropertiesTest {
     private static final int CASES = Cases.of(20, 80);
 
