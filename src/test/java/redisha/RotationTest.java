@@ -55,6 +55,14 @@ class RotationTest {
         assertThat(longTests("a0")).singleElement().asString().startsWith("cluster ");
     }
 
+    @Test
+    void a_name_that_is_no_hash_is_refused() throws Exception {
+        Checkout.Outcome outcome = run("HEAD");
+
+        assertThat(outcome.exitCode()).isEqualTo(2);
+        assertThat(outcome.err()).contains("'HEAD' is no hash");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"0", "1", "2"})
     void each_case_has_its_turn_with_another_hash(String own) {
@@ -70,12 +78,16 @@ class RotationTest {
     }
 
     private static List<String> longTests(String argument) throws Exception {
-        Checkout.Outcome outcome = Checkout.run(
+        Checkout.Outcome outcome = run(argument);
+        assertThat(outcome.exitCode()).as(outcome.err()).isZero();
+        return outcome.out().lines().toList();
+    }
+
+    private static Checkout.Outcome run(String argument) throws Exception {
+        return Checkout.run(
                 Path.of("."),
                 Map.of(),
                 new byte[0],
                 List.of(Programs.path("bash").toString(), ".ci/long-tests", argument));
-        assertThat(outcome.exitCode()).as(outcome.err()).isZero();
-        return outcome.out().lines().toList();
     }
 }
