@@ -124,6 +124,15 @@ class StatusClusterTest {
         });
     }
 
+    @Order(1)
+    @Test
+    void nobody_drills_it_without_a_yes() {
+        awaitHealthy(release());
+
+        assertThat(LiveDrillClusterTest.redisha(2, "drill --live -n " + release()))
+                .contains("Give --yes");
+    }
+
     /** These last until they are fixed, and no pod restarts for them. */
     @Order(1)
     @Test

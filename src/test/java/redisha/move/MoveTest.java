@@ -17,6 +17,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -25,11 +26,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import redisha.FreePorts;
+import redisha.Programs;
 import redisha.cluster.NamespaceClient.Kind;
 import redisha.cluster.NamespaceClient.Output;
 import redisha.command.Main;
 import redisha.command.QuickMove;
 import redisha.drill.load.Fixtures;
+import redisha.redis.Connections;
 import redisha.redis.LocalRedis;
 import redisha.redis.RedisClient;
 import redisha.redis.RedisWords;
@@ -125,6 +129,19 @@ class MoveTest {
     }
 
     @Test
+    void a_way_back_that_fails_at_its_end_is_completed_without_copying_over_new_writes() {
+        move.reach(MoveState.SWITCHED);
+        move.fail("DELETE .*/services/redis-old", 503);
+        move.expect(2, "--back --yes");
+        assertThat(move.state()).isEqualTo(MoveState.SWITCHING_BACK);
+        assertThat(move.write()).isTrue();
+
+        move.expect(0, "--back --yes");
+
+        move.assertClientsHaveAllWritesOn(move.old);
+    }
+
+    @Test
     void a_flush_that_the_old_server_rejects_on_the_way_back_needs_a_new_copy() {
         move.old.start("rename-command FLUSHDB ''");
         move.reach(MoveState.SWITCHED);
@@ -195,6 +212,41 @@ class MoveTest {
 
         assertThat(move.state()).isEqualTo(MoveState.COPYING);
         move.assertClientsHaveAllWritesOn(move.old);
+    }
+
+    @Test
+    void the_old_sentinels_and_replicas_can_make_no_other_master_during_the_switch() throws IOException {
+        move.reach(MoveState.COPYING);
+        int port = FreePorts.next();
+        Path conf = Files.writeString(
+                folder.resolve("sentinel.conf"),
+                "bind %1$s\nport %2$d\nsentinel monitor old %1$s %3$d 1\n"
+                        .formatted(LocalRedis.HOST, port, move.old.port()));
+        Process sentinel = new ProcessBuilder(Programs.path("redis-server").toString(), "" + conf, "--sentinel")
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        try (LocalRedis replica = new LocalRedis(folder, "replicaof " + LocalRedis.HOST + " " + move.old.port())) {
+            LocalRedis.await("the replica is linked", () -> replica.info().isLinked());
+            LocalRedis.await(
+                    "the Sentinel knows the master",
+                    () -> move.old.reply("PUBSUB NUMSUB __sentinel__:hello").endsWith(" 1")
+                            && oldGroup(port).contains(move.old.info().field("run_id")));
+            assertThat(move.expect(2, "--switch")).contains("not all Sentinels");
+            putOldMember(replica.port(), port);
+            List<String> meanwhile = new CopyOnWriteArrayList<>();
+            move.cluster.onExec((pod, container, command) -> {
+                meanwhile.add(oldGroup(port) + " " + replica.reply("CONFIG GET min-replicas-to-write"));
+                return new Output(1, "", "");
+            });
+
+            assertThat(move.expect(2, "--switch")).contains("did not take over");
+
+            assertThat(meanwhile).singleElement().asString().contains(" quorum 1000 ", "min-replicas-to-write 1000");
+            assertThat(oldGroup(port)).contains(" quorum 1 ");
+            assertThat(replica.reply("CONFIG GET min-replicas-to-write")).endsWith(" 0");
+        } finally {
+            sentinel.destroyForcibly().onExit().join();
+        }
     }
 
     @Test
@@ -461,6 +513,30 @@ class MoveTest {
 
         for (Step step : Step.values()) {
             assertThat(move.expect(2, MockMove.options(step))).contains("Use the version that began the move");
+        }
+    }
+
+    /** It has the owner of the old server, and the Service does not select it. */
+    private void putOldMember(int redisPort, int sentinelPort) {
+        move.cluster.put(
+                """
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: redis-2, ownerReferences: [{kind: ReplicaSet, name: redis-5d8f}]}
+                spec:
+                  containers:
+                    - {name: redis, image: "redis:7.0", ports: [{containerPort: 6379}]}
+                    - {name: sentinel, image: "redis:7.0", ports: [{containerPort: 26379}]}
+                status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
+                """);
+        move.cluster.forward("redis-2", 6379, redisPort);
+        move.cluster.forward("redis-2", 26379, sentinelPort);
+    }
+
+    private static String oldGroup(int port) {
+        Connections connections = new Connections(LocalRedis.OPEN, 30_000);
+        try (RedisClient sentinel = RedisClient.ofSentinel(connections, LocalRedis.HOST, port)) {
+            return String.join(" ", sentinel.ask("SENTINEL", "MASTER", "old"));
         }
     }
 }

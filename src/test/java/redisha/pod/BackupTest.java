@@ -22,18 +22,13 @@ class BackupTest {
     Path folder;
 
     @Test
-    @Tag("long")
     void a_named_member_is_saved_with_two_masters_and_without_its_master() throws IOException {
-        try (MembersInCluster release =
-                new MembersInCluster(folder, new TestValues().withSlowSentinels(), Shell.DASH)) {
+        try (MembersInCluster release = new MembersInCluster(folder, new TestValues(), Shell.DASH)) {
             Members members = release.members;
-            members.startAll();
-            members.set(0, "common", 1, 2);
-            // Nobody is to correct the roles.
-            members.release().indexes().forEach(index -> members.signal("STOP", "guard", index));
-            members.release().indexes().forEach(index -> members.kill("sentinel", index));
-            members.askRedis(1, "REPLICAOF", "NO", "ONE");
+            release.startWithoutGuards();
             members.set(1, "astray");
+            members.askRedis(2, "SAVE");
+            members.set(2, "cut off");
             members.askRedis(2, "REPLICAOF", members.address(0), "" + FreePorts.next());
 
             assertThat(release.redisha(2, "backup --to " + folder.resolve("0"))).contains("are masters", "--member");
@@ -43,7 +38,29 @@ class BackupTest {
             release.redisha(0, "backup --member cache-server-2 --to " + folder.resolve("2"));
 
             assertThat(folder.resolve("1")).content(ISO_8859_1).contains("astray");
-            assertThat(folder.resolve("2")).content(ISO_8859_1).contains("common");
+            assertThat(folder.resolve("2")).content(ISO_8859_1).contains("cut off");
+            assertThat(release.redisha(2, "restore --from " + folder.resolve("1")))
+                    .contains("are masters", "Nothing was changed");
+        }
+    }
+
+    @Test
+    void a_replica_that_has_rejected_a_command_is_not_saved() throws IOException {
+        try (MembersInCluster release =
+                new MembersInCluster(folder, new TestValues().with("replicas: 2"), Shell.DASH)) {
+            Members members = release.members;
+            int port = members.release().redis().ports().plain();
+            members.addConfig(1, "databases 2\nreplicaof " + members.address(0) + " " + port);
+            release.startWithoutGuards();
+            members.set(0, "value", 1);
+            assertThat(release.redisha(0, "backup --to " + folder.resolve("0"))).contains("from the replica");
+            try (Wire client = new Wire(members.address(0), port)) {
+                client.send("SELECT", "9");
+                client.send("SET", "key", "of database 9");
+            }
+            Await.containing("unexpected_error_replies:1", () -> members.askRedis(1, "INFO", "stats"));
+
+            assertThat(release.redisha(0, "backup --to " + folder.resolve("1"))).contains("from the master");
         }
     }
 

@@ -62,6 +62,17 @@ final class MembersInCluster implements AutoCloseable {
         cluster.onStreams(this::exec);
     }
 
+    /** Each Redis runs as a master, and no Sentinel does. The container of the guard only serves the commands. */
+    void startWithoutGuards() throws IOException {
+        for (int index : members.release().indexes()) {
+            Members.executable(members.home(index).resolve("readonly-config/fix-split-brain.sh"), "exec sleep 600\n");
+            Path processes = Files.createDirectories(members.data(index).resolve("conf/processes"));
+            Files.createFile(processes.resolve("job-record_position.pid"));
+            members.guard(index);
+            members.redisAlone(index);
+        }
+    }
+
     /** Everything runs in the guard's container, which has the same files as the others and does not restart. */
     private Output exec(String pod, String container, List<String> command, InputStream stdin, OutputStream stdout)
             throws IOException {

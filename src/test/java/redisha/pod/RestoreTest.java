@@ -147,6 +147,23 @@ class RestoreTest {
     }
 
     @Test
+    void nothing_is_replaced_without_a_yes_or_without_room_for_the_dump() throws IOException {
+        startWithoutGuards(1);
+        members.set(0, "saved");
+        release.redisha(0, "backup --to " + dump());
+        String restore = "restore --from " + dump();
+
+        assertThat(release.redisha(2, restore)).contains("Give --yes");
+        members.askRedis(0, "CONFIG", "SET", "maxmemory-policy", "noeviction", "maxmemory", "100kb");
+        assertThat(release.redisha(2, restore)).contains("Raise redis.config.maxmemory");
+        members.askRedis(0, "CONFIG", "SET", "maxmemory", "0");
+        Members.executable(members.home(0).resolve("bin/df"), "#!/bin/sh\necho disk 100 99 1 99% /data\n");
+        assertThat(release.redisha(2, restore)).contains("Enlarge the volume");
+
+        assertThat(members.data(0).resolve("conf/restore")).doesNotExist();
+    }
+
+    @Test
     @Tag("long")
     void append_only_files_that_a_replica_has_set_aside_are_reported_until_they_are_restored() throws IOException {
         start(3, Shell.BUSYBOX, "");
@@ -181,6 +198,24 @@ class RestoreTest {
 
         assertAllHave("aside");
         assertThat(release.redisha(1, "status")).contains("(copy-kept)").doesNotContain(restore);
+    }
+
+    @Test
+    void a_copy_that_begins_with_a_dump_and_is_cut_is_accepted_from_the_member_that_is_named() throws IOException {
+        startWithoutGuards(2);
+        String port = "" + members.release().redis().ports().plain();
+        members.askRedis(1, "REPLICAOF", members.address(0), port);
+        for (int index : members.release().indexes()) {
+            Path copy = Files.createDirectories(members.data(index).resolve("set-aside/" + COPY));
+            Files.writeString(copy.resolve("appendonly.aof"), "REDIS0009" + END + "*3\r\n$3\r\nSE", ISO_8859_1);
+        }
+        String restore = "restore --from-backup " + COPY;
+
+        assertThat(release.redisha(2, restore)).contains("Choose one with --member");
+        assertThat(release.redisha(2, restore + " --member cache-server-1"))
+                .contains("an append-only file", "Give --yes");
+        Members.executable(members.home(1).resolve("bin/cat"), "#!/bin/sh\nexec head -c 20 \"$@\"\n");
+        assertThat(release.redisha(2, restore + " --member cache-server-1")).contains("did not arrive whole");
     }
 
     @Test
@@ -225,6 +260,12 @@ class RestoreTest {
             members.addConfig(index, "enable-protected-configs yes\n" + config);
         }
         members.startLevel();
+    }
+
+    private void startWithoutGuards(int replicas) throws IOException {
+        release = new MembersInCluster(folder, new TestValues().with("replicas: " + replicas), Shell.BUSYBOX);
+        members = release.members;
+        release.startWithoutGuards();
     }
 
     /** Runs the command of the runbook that matches, with the guard's container in the place of kubectl. */
