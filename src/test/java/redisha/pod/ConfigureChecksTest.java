@@ -8,10 +8,19 @@ import java.time.Instant;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import redisha.Await;
 
 /** What the guard writes once it has chosen a role, and what the member offers if its Redis then never starts. */
 @Tag("servers")
-@Judges({"tasks/start.sh", "observe/files.sh", "state/gate.sh", "state/mark.sh", "state/record.sh", "act/volume.sh"})
+@Judges({
+    "tasks/start.sh",
+    "observe/files.sh",
+    "state/gate.sh",
+    "state/mark.sh",
+    "state/record.sh",
+    "act/volume.sh",
+    "act/member.sh"
+})
 class ConfigureChecksTest extends MemberChecks {
     private static final String STANDBY = "standby: {enabled: true, host: " + OUTSIDE + "}";
     private static final String OFFER = "read_own_copy; echo \"$COPY\"";
@@ -135,6 +144,25 @@ class ConfigureChecksTest extends MemberChecks {
 
             assertThat(config()).doesNotContain("open@", "gated=yes");
         }
+    }
+
+    /** Sentinel finds replicas in this list, and can promote none that has the port 0. */
+    @Test
+    void an_outside_replica_is_served_but_no_sentinel_can_reach_it() throws IOException {
+        withData();
+        startOutside();
+        run(0, MASTER);
+        startRedis(0);
+        askOutside("REPLICAOF " + members.address(0) + " " + port());
+        Await.seen("appended", () -> askOutside("GET key"));
+
+        assertThat(run(0, "keep_users")).contains("hides outside replicas");
+
+        tell(0, "SET key later");
+        Await.seen("later", () -> askOutside("GET key"));
+        assertThat(members.askRedis(0, "INFO", "replication"))
+                .contains(",port=0,")
+                .doesNotContain(",port=" + outsidePort + ",");
     }
 
     @Test

@@ -57,7 +57,11 @@ class DataFilesTest extends VolumeChecks {
     void files_that_redis_will_load_stay_as_they_are_and_half_written_ones_go() throws IOException {
         members(Shell.BUSYBOX);
         run("prepare_files");
-        List<Path> left = Stream.of("temp-41.rdb", "temp-rewriteaof-41.aof", "appendonlydir/temp-appendonly.aof.incr")
+        List<Path> left = Stream.of(
+                        "temp-41.rdb",
+                        "temp-1800000000.41.rdb",
+                        "temp-rewriteaof-41.aof",
+                        "appendonlydir/temp-appendonly.aof.incr")
                 .map(name -> write(name, "REDIS0011", 0))
                 .toList();
         write("temp-notes.txt", "of the user", 0);

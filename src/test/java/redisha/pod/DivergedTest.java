@@ -42,27 +42,6 @@ class DivergedTest {
     }
 
     @Test
-    @Tag("long")
-    void a_mark_for_which_the_master_did_not_answer_is_taken_back_when_it_does() throws IOException {
-        try (Members members = new Members(folder, values, Shell.DASH)) {
-            for (int index : members.release().indexes()) {
-                members.addConfig(index, "rename-command SELECT \"\"");
-            }
-            members.startAll();
-            members.askRedis(0, "SET", "key", "value");
-            members.awaitSaid("guard", 2, "most likely");
-            String stream = Members.read(members.data(2).resolve("conf/compared"));
-            Files.createDirectory(members.data(2).resolve("diverged"));
-            awaitLastPlace(members, 2);
-
-            Files.writeString(members.data(2).resolve("conf/compared"), stream.replace("able=", "unknown=") + "\n");
-
-            Await.containing("slave_priority:100", () -> members.askRedis(2, "INFO", "replication"));
-            assertThat(members.data(2).resolve("diverged")).doesNotExist();
-        }
-    }
-
-    @Test
     void a_new_pod_that_rejects_a_command_is_unready_and_its_next_one_takes_a_full_sync() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
             members.startAll();

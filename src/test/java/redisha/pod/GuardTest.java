@@ -95,44 +95,6 @@ class GuardTest {
         }
     }
 
-    /** Asking a member that does not answer takes seconds, in which another guard may have been faster. */
-    @Test
-    @Tag("long")
-    void a_master_that_was_named_meanwhile_is_not_replaced_again() throws IOException {
-        try (Members members = new Members(folder, values, Shell.DASH)) {
-            members.startAll();
-            Path program = members.home(2).resolve("bin/redis-cli");
-            Path looks = folder.resolve("looks");
-            Path answered = folder.resolve("answered");
-            String thirdLookWaits =
-                    """
-                    #!/bin/sh
-                    case $* in *'-p %3$d -h %4$s')
-                        echo look >>%1$s
-                        trap '' TERM # the guard waits for it only 2 s, and a failover may take longer
-                        until [ "$(wc -l <%1$s)" -lt 3 ] || [ -e %2$s ]; do sleep 0.1; done
-                        trap - TERM
-                    esac
-                    """
-                            .formatted(
-                                    looks,
-                                    answered,
-                                    members.release().redis().ports().plain(),
-                                    members.address(0));
-            members.kill("guard", 1);
-            members.kill("guard", 0);
-            members.kill("redis", 0);
-            Members.executable(program, thirdLookWaits + Files.readString(program));
-
-            Await.seen("look\nlook\nlook", () -> Members.read(looks));
-            members.failOver();
-            Files.createFile(answered);
-
-            members.awaitReady(2);
-            assertThat(members.said("guard", 2)).doesNotContain("asked the Sentinel");
-        }
-    }
-
     /** A reset makes a Sentinel forget the others, and only a master that runs leads it to them again. */
     @Test
     @Tag("long")

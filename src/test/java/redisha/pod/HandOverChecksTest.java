@@ -9,7 +9,7 @@ import redisha.Await;
 
 /** A master that stops or is replaced takes no write that its successor lacks. */
 @Tag("servers")
-@Judges({"tasks/hand_over.sh", "tasks/step_down.sh"})
+@Judges({"tasks/hand_over.sh", "tasks/step_down.sh", "act/sentinels.sh"})
 class HandOverChecksTest extends MemberChecks {
     private static final String BY_SENTINEL = "hand_over_by_sentinel $(($(date +%s) + HAND_OVER_SECONDS))";
     private static final String FAILOVER = "sentinel failover";
@@ -34,6 +34,43 @@ class HandOverChecksTest extends MemberChecks {
         assertHandedOver();
         assertThat(setting(1, "replica-priority")).isEqualTo("0");
         assertThat(members.named()).isEqualTo(members.address(0));
+    }
+
+    @Test
+    void the_hooks_go_on_only_when_the_member_has_handed_over_and_has_recorded_that() throws IOException {
+        startWithSentinels();
+        write(file(1, "conf/history"), "set.branch\n");
+        tell(1, "SET key last");
+
+        run(1, "stop");
+
+        assertHandedOver();
+        assertThat(file(1, "conf/stopped")).exists();
+        assertThat(file(1, "in-sync")).content().contains("history=set.branch");
+        tell(1, "REPLICAOF NO ONE");
+        assertThat(answerToWrite(1)).startsWith("NOREPLICAS");
+    }
+
+    @Test
+    void a_master_without_a_successor_takes_no_write_from_before_its_last_record_until_its_end() throws IOException {
+        startWithSentinels();
+        members.kill("sentinel", 0);
+
+        GuardRun stop = guard(1, "record_end() { halt record; }; stop").runTo("record");
+        assertThat(answerToWrite(1)).isEqualTo(WAITS);
+        tell(1, "CLIENT UNPAUSE");
+        stop.finish();
+
+        assertThat(answerToWrite(1)).as("a pause that has run out is renewed").isEqualTo(WAITS);
+    }
+
+    /** JoinChecksTest shows that this leaves append-only files which the next Redis can load. */
+    @Test
+    void a_member_of_a_move_does_its_last_work_for_that() throws IOException {
+        pods(1, "{}");
+
+        assertThat(run(0, "JOIN_HOST=old; join_stop() { echo ends the move; }; stop"))
+                .contains("ends the move");
     }
 
     @Test
@@ -206,6 +243,16 @@ class HandOverChecksTest extends MemberChecks {
         jobs.goOn();
         Await.containing("client|unpause", () -> members.askRedis(1, "INFO", "commandstats"));
         assertThat(answerToWrite(1)).isEqualTo("OK");
+    }
+
+    /** One of them pauses the writes during an election. */
+    @Test
+    void a_job_that_has_ended_is_started_again() throws IOException {
+        pods(1, "{}");
+
+        run(0, "job() { echo ran >>/data/runs; }; start_job job; wait; nap 0.1; wait");
+
+        assertThat(file(0, "runs")).hasContent("ran\nran");
     }
 
     private void startWithSentinels() throws IOException {

@@ -154,6 +154,16 @@ abstract class MemberChecks extends ScriptChecks {
         Await.containing("BUSY", () -> members.askRedis(index, "PING"));
     }
 
+    /** The next call of redis-cli with this text gets this answer, and does not reach its server. */
+    void answerOnce(int index, String command, String answer) throws IOException {
+        Path due = Files.createTempFile(folder, "answer", "");
+        before(
+                index,
+                "redis-cli",
+                "case $* in *'%s'*) if rm %s 2>/dev/null; then echo '%s'; exit; fi ;; esac"
+                        .formatted(command, due, answer));
+    }
+
     int port() {
         return members.release().redis().ports().plain();
     }

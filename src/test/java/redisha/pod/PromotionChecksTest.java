@@ -11,7 +11,7 @@ import redisha.Await;
 
 /** A member of a standby takes writes only after its record says so, and in a switchover only with the last write of the source. */
 @Tag("servers")
-@Judges({"standby/switch.sh", "standby/standby.sh", "standby/waiting.sh", "standby/sides.sh"})
+@Judges({"standby/switch.sh", "standby/standby.sh", "standby/waiting.sh", "standby/sides.sh", "act/connections.sh"})
 class PromotionChecksTest extends SideChecks {
     private static final String ASKING = STANDBY + " ticket=ours lifts=0,10@source";
     private static final String PROMOTED = "side=source term=1";

@@ -84,6 +84,18 @@ class ReplaceChecksTest extends ScriptChecks {
     }
 
     @Test
+    void an_append_only_file_that_a_power_cut_has_shortened_is_restored_up_to_the_cut() throws IOException {
+        start();
+        String writes = "*3\r\n$3\r\nSET\r\n$5\r\nother\r\n$5\r\nwhole\r\n*3\r\n$3\r\nSE";
+        Path file = Files.writeString(folder.resolve("sent"), DUMP + writes, ISO_8859_1);
+        assertSucceeded(request("submit %s %d aof <%s".formatted(KEPT, Files.size(file), file)));
+
+        assertThat(carryOut()).contains("restore: done");
+
+        assertThat(members.askRedis(0, "MGET", "key", "other")).isEqualTo("restored\nwhole");
+    }
+
+    @Test
     void a_dump_whose_keys_have_expired_is_restored_and_saved_again_by_a_redis_that_does_not_append()
             throws IOException {
         start();

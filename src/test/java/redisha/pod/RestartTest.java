@@ -184,25 +184,4 @@ class RestartTest {
             assertThat(members.askRedis(0, "FLUSHDB")).contains("unknown command");
         }
     }
-
-    @Test
-    void the_half_written_files_of_a_killed_redis_are_removed() throws IOException {
-        try (Members members = new Members(folder, values.with("replicas: 1"), Shell.DASH)) {
-            Files.createDirectories(members.data(0).resolve("appendonlydir"));
-            List<Path> left = List.of(
-                    members.data(0).resolve("temp-41.rdb"),
-                    members.data(0).resolve("temp-1800000000.41.rdb"),
-                    members.data(0).resolve("temp-rewriteaof-41.aof"),
-                    members.data(0).resolve("appendonlydir/temp-appendonly.aof.incr"));
-            for (Path file : left) {
-                Files.writeString(file, "REDIS0011");
-            }
-            Path other = Files.writeString(members.data(0).resolve("temp-notes.txt"), "of the user");
-
-            members.startLevel();
-
-            assertThat(left).noneMatch(Files::exists);
-            assertThat(other).exists();
-        }
-    }
 }

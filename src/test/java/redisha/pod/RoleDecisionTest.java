@@ -345,21 +345,4 @@ class RoleDecisionTest {
                 .filter(line -> line.startsWith("master_link_down_since_seconds:"))
                 .anyMatch(line -> Integer.parseInt(line.split(":")[1].strip()) >= seconds);
     }
-
-    @Test
-    void a_redis_that_appends_starts_with_the_data_of_a_dump() throws IOException {
-        values.with("replicas: 1");
-        values.with("redis: {config: {appendonly: 'yes'}}");
-        try (Members members = new Members(folder, values, Shell.DASH)) {
-            members.startLevel();
-            members.set(0, "value");
-            assertThat(members.askRedis(0, "SAVE")).isEqualTo("OK");
-            members.crash(0);
-            Members.delete(members.data(0).resolve("appendonlydir"));
-
-            members.startLevel();
-
-            assertThat(members.askRedis(0, "GET", "key")).isEqualTo("value");
-        }
-    }
 }

@@ -11,7 +11,7 @@ import redisha.Await;
 
 /** A source steps down only for a successor that has every write, and blocks only the side that it has replaced. */
 @Tag("servers")
-@Judges({"standby/source.sh", "standby/standby.sh", "standby/sides.sh", "act/outsiders.sh"})
+@Judges({"standby/source.sh", "standby/standby.sh", "standby/sides.sh", "act/outsiders.sh", "act/connections.sh"})
 class SourceChecksTest extends SideChecks {
     private static final String YIELDED = "side=standby term=1 yields=theirs";
     private static final String YIELD =
@@ -306,6 +306,19 @@ class SourceChecksTest extends SideChecks {
         assertThat(guard("hang_up 1")).contains("An outside replica is disconnected");
 
         assertThat(ask(0, "INFO replication")).contains("connected_slaves:0");
+    }
+
+    @Test
+    void the_guard_looks_at_the_standby_as_soon_as_a_member_falls_silent() throws IOException {
+        prepare(2, SOURCE);
+        String sample =
+                """
+                tend_outsiders() { echo looks; }
+                printf '%s\\r\\n' role:master slave0:ip=m,port=6379,state=online,offset=9,lag=LAG \\
+                    slave1:ip=port=99999,port=0,state=online,offset=9,lag=0 '# Keyspace' | record_replies""";
+
+        assertThat(guard(sample.replace("LAG", "1"))).doesNotContain("looks");
+        assertThat(guard(sample.replace("LAG", "2"))).contains("looks");
     }
 
     private void startMaster(int replicas) throws IOException {

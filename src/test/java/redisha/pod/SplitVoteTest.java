@@ -40,17 +40,6 @@ class SplitVoteTest {
     }
 
     @Test
-    void a_new_pod_takes_master_and_number_from_the_majority() throws IOException {
-        try (Members members = new Members(folder, values, Shell.DASH)) {
-            members.start(0, 2);
-            Files.writeString(members.data(1).resolve("last-master"), "7 cache-announce-1\n");
-
-            assertThat(members.run(1, "readonly-config/init.sh").output())
-                    .contains("begins with " + members.address(0) + " as the master of epoch 0");
-        }
-    }
-
-    @Test
     void the_counter_starts_above_the_volume_although_the_clock_is_behind() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             Files.writeString(members.data(1).resolve("last-master"), "9000000000 cache-announce-1\n");

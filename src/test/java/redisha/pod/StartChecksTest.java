@@ -11,7 +11,7 @@ import redisha.Await;
 
 /** In which role the guard of member 0 starts Redis, and what becomes of its data. */
 @Tag("servers")
-@Judges({"tasks/start.sh", "act/volume.sh"})
+@Judges({"tasks/start.sh", "act/volume.sh", "act/offers.sh"})
 class StartChecksTest extends MemberChecks {
     private static final String APPENDED = "appendonlydir/appendonly.aof.1.incr.aof";
     private static final String CONFIGURE = "choose_role; configure $ACTION";
@@ -33,6 +33,21 @@ class StartChecksTest extends MemberChecks {
                 .matches("(?s).* name=(claim|copy:).*"));
         assertThat(members.role(0)).isEqualTo("master");
         assertThat(key(0)).isEqualTo("own");
+    }
+
+    @Test
+    void the_others_see_only_the_latest_offer_and_a_guard_goes_on_only_when_they_see_its_claim() throws IOException {
+        pods(1, "{}");
+        startSentinels(0);
+        run(0, "offer rank=1:1:1; offer rank=0:0:1");
+        Await.until("only the second offer stands", () -> !members.askSentinel(0, "CLIENT", "LIST")
+                .contains(" name=copy:1:1:1 "));
+        assertThat(members.askSentinel(0, "CLIENT", "LIST")).contains(" name=copy:0:0:1 ");
+        run(0, "offer joins");
+        assertThat(members.askSentinel(0, "CLIENT", "LIST")).contains(" name=joins ");
+        members.askSentinel(0, "ACL", "SETUSER", "default", "-client|setname");
+
+        guard(0, "claim").runTo("sleep 0.05");
     }
 
     @Test
@@ -145,6 +160,16 @@ class StartChecksTest extends MemberChecks {
 
         assertThat(key(1)).isEqualTo("master");
         assertThat(answerToWrite(1)).isEqualTo("OK");
+    }
+
+    @Test
+    void a_member_without_data_waits_for_the_restore_instead_of_beginning_empty() throws IOException {
+        pods(1, "restore: {redis: {source: 'redis://%s:%d'}}".formatted(OUTSIDE, outsidePort));
+        startSentinels(0);
+        run(0, "read_own_copy; offer_copy");
+        Await.containing(" name=copy:", () -> members.askSentinel(0, "CLIENT", "LIST"));
+
+        assertThat(run(0, "consider start; echo \"$ACTION\"")).endsWith("wait restore\n");
     }
 
     @Test

@@ -51,20 +51,6 @@ class StepDownTest {
         }
     }
 
-    @Test
-    void a_failover_that_fails_ends_the_pause() throws IOException {
-        try (Members members = new Members(folder, new TestValues().withSlowSentinels(), Shell.DASH)) {
-            members.startAll();
-            beginEndlessFailover(members);
-            awaitPause(members);
-
-            members.askSentinel(2, "SENTINEL", "SET", "mymaster", "failover-timeout", "1");
-
-            Await.containing("unpause", () -> members.askRedis(0, "INFO", "commandstats"));
-            members.set(0, "after", 1, 2);
-        }
-    }
-
     /** Sentinel chooses member 1, which refuses its promotion. */
     private static void beginEndlessFailover(Members members) {
         members.askRedis(1, "ACL", "SETUSER", "default", "-slaveof", "-replicaof");

@@ -9,7 +9,7 @@ import redisha.Await;
 
 /** The roles change only when the successor has every write, and the Sentinels hear of it only when they have changed. */
 @Tag("servers")
-@Judges("act/swap_roles.sh")
+@Judges({"act/swap_roles.sh", "act/connections.sh"})
 class SwapChecksTest extends MemberChecks {
     private static final String TOLD = "2\n";
     private static final String NOT_TOLD = "0\n";
