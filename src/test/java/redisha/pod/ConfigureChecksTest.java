@@ -41,6 +41,7 @@ class ConfigureChecksTest extends MemberChecks {
         withData();
         String offer = run(0, OFFER);
         write(file(0, "conf/unsynced"), "nothing\n");
+        write(file(0, "conf/compared"), "able=earlier errors=1\n");
 
         run(0, MASTER);
 
@@ -50,6 +51,9 @@ class ConfigureChecksTest extends MemberChecks {
                 .contains("} gated=yes history=" + history, "\nuser open@set.", "\nmasteruser open@set.")
                 .doesNotContain("\nreplicaof");
         assertThat(file(0, "conf/unsynced")).doesNotExist();
+        assertThat(file(0, "conf/compared"))
+                .as("this Redis counts its errors anew")
+                .doesNotExist();
         assertThat(file(0, "conf/started")).exists();
         assertThat(run(0, OFFER)).isEqualTo(offer);
     }
@@ -180,6 +184,7 @@ class ConfigureChecksTest extends MemberChecks {
     @Test
     void a_member_of_a_move_never_starts_as_master() throws IOException {
         pods(1, "join: {host: %s, port: %d}".formatted(OUTSIDE, outsidePort));
+        write(file(0, "conf/history"), "set.earlier\n");
         run(0, ". $SCRIPTS/join.sh; COPY=joins; configure join $ADDRESS");
         assertThat(config()).contains("\nreplicaof " + OUTSIDE, "\nreplica-priority 0");
         assertThat(file(0, "conf/history")).doesNotExist();
@@ -247,6 +252,7 @@ class ConfigureChecksTest extends MemberChecks {
         run(0, ": >/data/conf/ready; " + state);
 
         assertThat(file(0, "diverged")).doesNotExist();
+        assertThat(run(0, "mkdir $DIVERGED; " + state)).as("a later mark").isEqualTo("needs\n");
     }
 
     /** Those that are noted are deleted after the full sync. */

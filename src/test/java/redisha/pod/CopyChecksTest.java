@@ -26,9 +26,11 @@ class CopyChecksTest extends SideChecks {
     void redis_starts_with_its_copy_and_cannot_log_in_to_an_empty_source() throws IOException {
         prepareWithDump(COPIED);
         put("conf/side-note", "other=known tries=2");
-        put("conf/compared", "able=s errors=1");
-        put("conf/resync", "");
-        put("conf/history", "old.branch");
+        List<String> earlier =
+                List.of("conf/compared", "conf/resync", "conf/history", "conf/unsynced", "conf/gate", "data-set");
+        for (String name : earlier) {
+            put(name, "old.branch");
+        }
         Files.createDirectory(file("diverged"));
 
         guard("start_standby");
@@ -36,8 +38,7 @@ class CopyChecksTest extends SideChecks {
         assertThat(firstLine("side")).isEqualTo(COPIED);
         assertThat(firstLine("conf/side-note")).matches("holds=\\S* tries=2");
         assertThat(file("diverged")).exists();
-        assertThat(List.of(file("conf/compared"), file("conf/resync"), file("conf/history")))
-                .noneMatch(Files::exists);
+        assertThat(earlier).noneMatch(name -> Files.exists(file(name)));
         Files.copy(file("conf/redis.conf"), members.home(0).resolve("readonly-config/redis.conf"), REPLACE_EXISTING);
         members.redisAlone(0);
         assertCopiesNobody(0);
@@ -51,12 +52,14 @@ class CopyChecksTest extends SideChecks {
     void damaged_files_are_set_aside_and_the_record_forgets_what_they_had() throws IOException {
         prepareWithDump(COPIED);
         put("conf/damaged", "");
+        put("conf/starts", "failed");
         Files.createDirectory(file("diverged"));
 
         guard("start_standby");
 
         assertSetAside("damaged");
-        assertThat(List.of(file("conf/damaged"), file("diverged"))).noneMatch(Files::exists);
+        assertThat(List.of(file("conf/damaged"), file("conf/starts"), file("diverged")))
+                .noneMatch(Files::exists);
     }
 
     @Test

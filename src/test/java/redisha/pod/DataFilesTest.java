@@ -118,6 +118,7 @@ class DataFilesTest extends VolumeChecks {
     void append_only_files_give_way_only_to_a_dump_that_redis_saved_when_it_went_on_without_them() throws IOException {
         members(Shell.BUSYBOX);
         Path appended = write("appendonly.aof", APPENDED_KEY, 1);
+        Path part = write("appendonlydir/appendonly.aof.1.incr.aof", APPENDED_KEY, 1);
         writeDump("dump.rdb", "dumped", Instant.now());
         run("leave_stale_files; note_behind behind=0:::0");
         writeDump("dump.rdb", "dumped", Instant.now().minus(Duration.ofDays(2)));
@@ -128,12 +129,14 @@ class DataFilesTest extends VolumeChecks {
         run("leave_stale_files");
 
         assertThat(setAside(0)).contains("stale/appendonly.aof");
+        assertThat(part).doesNotExist();
     }
 
     @Test
     void if_they_cannot_be_set_aside_they_are_deleted_only_for_a_sound_dump() throws IOException {
         members(Shell.BUSYBOX);
         Path appended = write("appendonly.aof", APPENDED_KEY, 1);
+        Path part = write("appendonlydir/appendonly.aof.1.incr.aof", APPENDED_KEY, 1);
         write("set-aside", "", 0);
         byte[] dump = Files.readAllBytes(writeDump("dump.rdb", "dumped", Instant.now()));
         Files.write(file(0, "dump.rdb"), Arrays.copyOf(dump, dump.length - 12));
@@ -144,6 +147,7 @@ class DataFilesTest extends VolumeChecks {
         assertThat(run("leave_stale_files")).contains("They are deleted");
 
         assertThat(appended).doesNotExist();
+        assertThat(part).doesNotExist();
     }
 
     @Test

@@ -101,6 +101,17 @@ class DisabledChecksTest {
     }
 
     @Test
+    void each_file_of_a_list_is_left_out_once() throws IOException {
+        List<ScriptCommand> found = ScriptCommand.in("rm -f /data/a \"$(path_of aof)\" $B\nmv /data/a /data/b\n");
+
+        assertThat(found.get(0).faults())
+                .map(ScriptCommand.Fault::text)
+                .containsExactly(
+                        ":", "rm -f \"$(path_of aof)\" $B", "rm -f /data/a $B", "rm -f /data/a \"$(path_of aof)\"");
+        assertThat(found.get(1).faults()).hasSize(1);
+    }
+
+    @Test
     @Tag("long")
     @Tag("on-demand")
     @Timeout(value = 3, unit = TimeUnit.HOURS)

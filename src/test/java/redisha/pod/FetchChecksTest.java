@@ -22,13 +22,17 @@ class FetchChecksTest extends ScriptChecks {
     @Test
     void an_empty_volume_gets_the_dump_with_a_time_that_loses_against_any_write() throws IOException {
         fromRedis("");
-        write(members.data(0).resolve("last-master"), "7 cache-announce-0\n");
+        List<Path> ofEarlierData = List.of(
+                write(members.data(0).resolve("last-master"), "7 cache-announce-0\n"),
+                write(members.data(0).resolve("in-sync"), "whole=yes epoch=7\n"),
+                write(members.data(0).resolve("data-set"), "set.earlier\n"),
+                Files.createDirectory(members.data(0).resolve("diverged")));
 
         assertSucceeded(restore());
 
         assertThat(dump()).content(ISO_8859_1).contains("outside");
         assertThat(Files.getLastModifiedTime(dump()).toInstant()).isBefore(Instant.parse("2001-01-01T00:00:00Z"));
-        assertThat(members.data(0).resolve("last-master")).doesNotExist();
+        assertThat(ofEarlierData).noneMatch(Files::exists);
     }
 
     @Test

@@ -39,6 +39,11 @@ class InitChecksTest extends MemberChecks {
                 "conf/damaged",
                 "conf/unsynced",
                 "conf/replaced",
+                "conf/compared",
+                "conf/promoted",
+                "conf/peers/cache-announce-0",
+                "conf/side-note",
+                "conf/side-news",
                 "conf/take-over",
                 "conf/accept-source",
                 "conf/scripts/earlier.sh");

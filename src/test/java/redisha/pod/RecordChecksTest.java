@@ -95,11 +95,13 @@ class RecordChecksTest extends MemberChecks {
         startMaster();
         tell(0, "SET key last");
         tell(0, "CONFIG SET rdb-key-save-delay 600000000");
+        write(file(0, "conf/damaged"), "");
         run(0, "record_end; " + HEALTHY_ROUND);
         assertThat(members.askRedis(0, "BGREWRITEAOF")).contains("started");
         run(0, HEALTHY_ROUND);
         assertThat(file(0, "conf/ready")).exists();
         assertThat(file(0, "conf/starts")).as("this start has not failed").doesNotExist();
+        assertThat(file(0, "conf/damaged")).doesNotExist();
         write(file(0, "in-sync"), "");
 
         run(0, HEALTHY_ROUND);

@@ -19,6 +19,7 @@ class RedisStartChecksTest extends MemberChecks {
         pods(1, "{}");
         write(file(0, "conf/redis.conf"), "# too early\n");
         write(file(0, "appendonly.aof"), "damaged");
+        Path ready = write(file(0, "conf/ready"), "");
         // The check of the files begins with this command.
         before(0, "rm", "if [ \"$*\" = '-f /data/conf/damaged' ]; then echo '# too early' >/data/conf/redis.conf; fi");
 
@@ -32,6 +33,7 @@ class RedisStartChecksTest extends MemberChecks {
             assertThat(Files.exists(file(0, "conf/damaged")))
                     .as("a single failure proves nothing")
                     .isEqualTo(start == 3);
+            assertThat(ready).as("a rollout must wait for this Redis").doesNotExist();
         }
     }
 
@@ -79,6 +81,18 @@ class RedisStartChecksTest extends MemberChecks {
 
         assertThat(key(0)).isEqualTo("appended");
         assertThat(members.askRedis(0, "FLUSHDB")).contains("unknown command");
+    }
+
+    @Test
+    void so_it_does_if_it_is_a_folder_of_redis_7() throws IOException {
+        configured("redis: {disableCommands: [FLUSHDB]}");
+        write(file(0, "appendonlydir/appendonly.aof.manifest"), "file appendonly.aof.1.incr.aof seq 1 type i\n");
+        write(file(0, "appendonlydir/appendonly.aof.1.incr.aof"), "*1\r\n$7\r\nFLUSHDB\r\n" + APPENDED_KEY);
+        write(file(0, "conf/starts"), "one\n");
+
+        startRedis(0);
+
+        assertThat(key(0)).isEqualTo("appended");
     }
 
     private void configured(String values) throws IOException {

@@ -93,6 +93,9 @@ class ReplaceChecksTest extends ScriptChecks {
         assertThat(carryOut()).contains("restore: done");
 
         assertThat(members.askRedis(0, "MGET", "key", "other")).isEqualTo("restored\nwhole");
+        assertThat(members.data(0).resolve("dump.rdb"))
+                .as("that of the data before")
+                .doesNotExist();
     }
 
     @Test
@@ -387,11 +390,14 @@ class ReplaceChecksTest extends ScriptChecks {
         members.kill("redis", 0);
         Files.writeString(inRestore("rollback"), DUMP, ISO_8859_1);
         Path record = write(members.data(0).resolve("in-sync"), "the place of other data\n");
+        Path ofRedis6 = write(members.data(0).resolve("appendonly.aof"), "other data");
+        Path request = write(members.data(0).resolve("conf/restore"), KEPT + " requested\n");
 
         assertSucceeded(inGuard(0, "replace.sh", "recover_restore"));
 
         assertThat(members.data(0).resolve("dump.rdb")).content(ISO_8859_1).isEqualTo(DUMP);
-        assertThat(members.data(0).resolve("appendonlydir")).doesNotExist();
+        assertThat(List.of(members.data(0).resolve("appendonlydir"), ofRedis6, request))
+                .noneMatch(Files::exists);
         assertThat(record).isEmptyFile();
     }
 

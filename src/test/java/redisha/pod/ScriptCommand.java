@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import redisha.Programs;
 
@@ -22,6 +23,9 @@ import redisha.Programs;
  */
 record ScriptCommand(String function, int start, int end, String text, boolean isCondition) {
     private static final Pattern MAJORITY = Pattern.compile("\\$(MAJORITY|QUORUM)\\b");
+    private static final String FILE = " (\"\\$\\(path_of [\\w-]+\\)\"|/data|\"?\\$[A-Z_]+)[^\\s;)]*";
+    private static final Pattern FILES =
+            Pattern.compile("\\b(?:rm|find|grep|forget_orders)\\b[^|]*?((" + FILE + "){2,})");
 
     /**
      * A wrong form of a command.
@@ -56,6 +60,14 @@ record ScriptCommand(String function, int start, int end, String text, boolean i
         }
         if (MAJORITY.matcher(text).find()) {
             faults.add(new Fault("one for a majority", MAJORITY.matcher(text).replaceAll("1"), Set.of(true, false)));
+        }
+        Matcher list = FILES.matcher(text);
+        if (list.find()) {
+            Matcher file = Pattern.compile(FILE).matcher(text).region(list.start(1), list.end(1));
+            while (file.find()) {
+                String shorter = text.substring(0, file.start()) + text.substring(file.end());
+                faults.add(new Fault("without" + file.group(), shorter, Set.of(true, false)));
+            }
         }
         return faults;
     }
