@@ -151,10 +151,20 @@ class DataFilesTest extends VolumeChecks {
     }
 
     @Test
+    void without_a_dump_they_stay_although_they_begin_like_one() throws IOException {
+        members(Shell.BUSYBOX);
+        Path appended = age(writeDump("appendonly.aof", "dumped", Instant.now()), 1);
+
+        run("note_behind behind=0:::0; leave_stale_files");
+
+        assertThat(appended).exists();
+    }
+
+    @Test
     void a_member_tells_whether_its_files_have_keys_and_whether_it_was_the_last_master() throws IOException {
         members(Shell.BUSYBOX);
         writeDump("dump.rdb", "", Instant.now());
-        assertThat(run("observe_files")).contains("kind=dump ", " master=0 keys=no ");
+        assertThat(run("observe_files")).contains("kind=dump ", " master=0 keys=no ", " ctime=");
         writeDump("dump.rdb", "dumped", Instant.now());
         write("last-master", "4 cache-announce-0\n", 0);
         assertThat(run("observe_files")).contains(" epoch=4 leader=0 master=1 keys=yes ");

@@ -40,6 +40,8 @@ class HandOverChecksTest extends MemberChecks {
     void the_hooks_go_on_only_when_the_member_has_handed_over_and_has_recorded_that() throws IOException {
         startWithSentinels();
         write(file(1, "conf/history"), "set.branch\n");
+        // A replica has a record only while it hears its master.
+        tell(0, "CONFIG SET repl-ping-replica-period 1");
         tell(1, "SET key last");
 
         run(1, "stop");
@@ -56,7 +58,8 @@ class HandOverChecksTest extends MemberChecks {
         startWithSentinels();
         members.kill("sentinel", 0);
 
-        GuardRun stop = guard(1, "record_end() { halt record; }; stop").runTo("record");
+        GuardRun stop =
+                guard(1, "LIMIT=600; record_end() { halt record; }; stop").runTo("record");
         assertThat(answerToWrite(1)).isEqualTo(WAITS);
         tell(1, "CLIENT UNPAUSE");
         stop.finish();

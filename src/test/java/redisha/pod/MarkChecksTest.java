@@ -41,6 +41,17 @@ class MarkChecksTest extends MemberChecks {
     }
 
     @Test
+    void a_mark_that_found_no_room_is_made_at_the_next_look() throws IOException {
+        start(LACKING);
+        run(0, "mkdir() { false; }; " + NOTE_ERRORS);
+        assertThat(mark()).doesNotExist();
+
+        run(0, NOTE_ERRORS);
+
+        assertThat(mark()).exists();
+    }
+
+    @Test
     void an_error_that_the_master_has_had_too_leaves_no_mark_and_takes_none_away() throws IOException {
         start("");
         run(0, NOTE_ERRORS + "; " + TEND);

@@ -43,6 +43,12 @@ class RecordChecksTest extends MemberChecks {
         run(0, "record_end");
 
         assertThat(file(0, "in-sync")).content().contains(" behind=");
+        Files.delete(file(0, "last-master"));
+        tell(0, "REPLICAOF " + OUTSIDE + " " + outsidePort);
+        run(0, "record_end");
+        assertThat(file(0, "last-master"))
+                .as("with it, a member of a move would not copy the old server again")
+                .doesNotExist();
     }
 
     @Test
@@ -131,8 +137,11 @@ class RecordChecksTest extends MemberChecks {
         run(0, "set_gate open; true >$PROMOTED");
         write(file(0, "set-aside/20260101T000000Z-newer/dump.rdb"), "writes");
 
-        run(0, HEALTHY_ROUND);
+        String said = run(0, "begin hand-over; " + HEALTHY_ROUND + "; echo \"last=$LAST\"");
 
+        assertThat(said)
+                .as("a marked master tries a hand-over only if that was not its last action")
+                .contains("last=healthy");
         assertThat(file(0, "conf/gate")).hasContent("closed");
         assertThat(members.askRedis(0, "INFO", "errorstats")).contains("SETASIDE", "DIVERGED");
     }

@@ -41,6 +41,7 @@ class SideRoundChecksTest extends SideChecks {
 
         assertThat(round()).contains("is promoted with all writes");
 
+        assertThat(firstLine("side")).startsWith("side=source ");
         assertThat(members.role(0)).isEqualTo("master");
         assertThat(ask(0, "GET key")).isEqualTo("last");
         assertThat(askOutside("CONFIG GET min-replicas-to-write")).endsWith("\n1000");

@@ -42,9 +42,9 @@ class StartChecksTest extends MemberChecks {
         run(0, "offer rank=1:1:1; offer rank=0:0:1");
         Await.until("only the second offer stands", () -> !members.askSentinel(0, "CLIENT", "LIST")
                 .contains(" name=copy:1:1:1 "));
-        assertThat(members.askSentinel(0, "CLIENT", "LIST")).contains(" name=copy:0:0:1 ");
+        Await.containing(" name=copy:0:0:1 ", () -> members.askSentinel(0, "CLIENT", "LIST"));
         run(0, "offer joins");
-        assertThat(members.askSentinel(0, "CLIENT", "LIST")).contains(" name=joins ");
+        Await.containing(" name=joins ", () -> members.askSentinel(0, "CLIENT", "LIST"));
         members.askSentinel(0, "ACL", "SETUSER", "default", "-client|setname");
 
         guard(0, "claim").runTo("sleep 0.05");

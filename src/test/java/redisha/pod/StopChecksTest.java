@@ -13,7 +13,9 @@ import org.junit.jupiter.api.Test;
 @Tag("servers")
 @Judges({"hooks/trigger-failover-if-master.sh", "hooks/sentinel_prestop.sh", "act/member.sh", "act/act.sh"})
 class StopChecksTest extends MemberChecks {
-    private static final String END = "prepare_end $(($(date +%s) + HAND_OVER_SECONDS))";
+    /** The pause of a master lasts LIMIT seconds of the real clock. */
+    private static final String END = "LIMIT=600; prepare_end $(($(date +%s) + HAND_OVER_SECONDS))";
+
     private static final String SERVE = "reconcile serving \"$(own_redis)\"";
 
     @Test
