@@ -74,7 +74,7 @@ class BackupClusterTest {
         release.deleteHalf(MANY);
         assertThat(release.redisha(0, "restore --yes --from " + file)).contains("all 100000 keys", "has 200000 keys");
         release.assertAllHave(data);
-        release.namespace().kubectl("delete pods -l app=redis-ha");
+        release.namespace().deletePods("-l app=redis-ha");
         release.namespace().awaitReady();
         release.master();
         release.assertAllHave(data);
@@ -138,7 +138,7 @@ class BackupClusterTest {
             for (String step : List.of("Restarting", "Saving|Restarting")) {
                 release.deleteHalf(FEW);
                 interrupt(release, step, command -> release.namespace()
-                        .kubectl("delete pods -l app=redis-ha --grace-period=1"));
+                        .deletePods("-l app=redis-ha", "--grace-period=1"));
                 release.namespace().awaitReady();
                 List<String> found = release.data(release.master(), FEW);
                 assertThat(found.equals(whole) || found.equals(half)).as(step).isTrue();

@@ -114,7 +114,7 @@ class ClusterTest {
         int old = master(namespace);
         awaitWrite(namespace, "first yes");
 
-        namespace.kubectl("delete pod redis-ha-server-" + old);
+        namespace.deletePods("redis-ha-server-" + old);
 
         awaitWrite(namespace, "second yes");
         assertThat(master(namespace)).isNotEqualTo(old);

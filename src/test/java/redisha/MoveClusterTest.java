@@ -383,7 +383,7 @@ class MoveClusterTest {
         assertThat(app.redis("redis", "-p 26379 sentinel ckquorum mymaster")).startsWith("OK");
 
         String master = newMaster();
-        app.kubectl("delete pod cache-redis-ha-server-" + master);
+        app.deletePods("cache-redis-ha-server-" + master);
         Namespace.await("another master", () -> Set.of("", master).contains(newMaster()) ? "none" : "");
         redisha(0, "move redis --back --yes" + options);
         assertThat(app.redis(old, "get late")).as("nothing is copied twice").isEqualTo("1");

@@ -98,6 +98,16 @@ public final class Namespace implements AutoCloseable {
         return run("", "kubectl -n " + name + " " + arguments);
     }
 
+    /** Waits for the UIDs to go, since kubectl's own wait can miss the end of a pod whose name is taken again at once. */
+    void deletePods(String pods, String... options) {
+        String uids = " --no-headers -o custom-columns=UID:.metadata.uid";
+        List<String> old = kubectl("get pod " + pods + uids).lines().toList();
+        kubectl("delete pod --wait=false " + pods + " " + String.join(" ", options));
+        await(
+                "the pods " + pods + " have ended",
+                () -> kubectl("get pod" + uids).lines().anyMatch(old::contains) ? "one of them is still there" : "");
+    }
+
     void apply(String manifests) {
         run(manifests, "kubectl -n " + name + " apply -f -");
     }

@@ -57,10 +57,10 @@ class ParentChartClusterTest {
         assertThat(upgrade("the same values", "")).isEmpty();
         replaceProxy();
         upgrade("three members", THREE);
-        namespace.kubectl("delete pod " + master("shop-redis"));
+        namespace.deletePods(master("shop-redis"));
         check("the master is deleted");
         if (master("shop-redis").endsWith("-0")) {
-            namespace.kubectl("delete pod shop-redis-server-0");
+            namespace.deletePods("shop-redis-server-0");
             check("member 0 is deleted");
         }
         upgrade("one member", "");
@@ -85,7 +85,7 @@ class ParentChartClusterTest {
 
         for (String profile : List.of("recommended", "single", "recommended")) {
             if (profile.equals("single") && master("redis-ha").endsWith("-0")) {
-                namespace.kubectl("delete pod redis-ha-server-0");
+                namespace.deletePods("redis-ha-server-0");
                 namespace.awaitReady();
             }
             namespace.apply(Namespace.run("", template + profile));

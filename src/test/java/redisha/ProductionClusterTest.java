@@ -203,7 +203,7 @@ class ProductionClusterTest {
         String before = release.master();
         CountingClients clients = new CountingClients(application, "redis-ha", LOGIN + "first");
 
-        namespace.kubectl("delete pod " + before);
+        namespace.deletePods(before);
 
         clients.check("a hand-over");
         Namespace.await(before + " is back", () -> release.members().contains(before) ? "" : "it has no pod");

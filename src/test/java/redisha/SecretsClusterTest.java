@@ -85,7 +85,7 @@ class SecretsClusterTest {
         namespace.secret("login", Map.of("auth", "secret-3"));
         refresh(pod(master));
         answers(host(master), as("default", "secret-3") + " ping", "PONG");
-        namespace.kubectl("delete pod " + pod(master));
+        namespace.deletePods(pod(master));
         refresh("--all");
         answers(name + "-haproxy", as("default", "secret-3") + " ping", "PONG");
         clients.logIn(as("default", "secret-3"));
@@ -141,7 +141,7 @@ class SecretsClusterTest {
         rightsHold();
         clients.check("a failover");
 
-        namespace.kubectl("delete pod -l redis-ha=replica --force --grace-period=0");
+        namespace.deletePods("-l redis-ha=replica", "--force", "--grace-period=0");
         rightsHold();
         namespace.awaitReady();
         clients.check("all members lost at once");
@@ -255,7 +255,7 @@ class SecretsClusterTest {
     }
 
     private void replace(int index) {
-        namespace.kubectl("delete pod " + pod(index));
+        namespace.deletePods(pod(index));
         namespace.awaitReady();
     }
 

@@ -98,7 +98,7 @@ class UpgradeClusterTest {
                 return counts.contains("0") ? counts : "";
             });
             awaitReady(namespace, "redis-ha-server-1");
-            namespace.kubectl("delete pod redis-ha-server-0");
+            namespace.deletePods("redis-ha-server-0");
             awaitReady(namespace, "redis-ha-server-0");
 
             assertThat(namespace.kubectl("logs redis-ha-server-0 -c split-brain-fix"))
