@@ -139,7 +139,11 @@ spec:
             {{- include "redis-ha-2.0.0.haproxy-deployment.volumeMounts" (dict "haproxy" $haproxy "given" $given) }}
             {{- include "redis-ha-2.0.0.haproxy-deployment.certificates" . }}
             {{- include "redis-ha-2.0.0.lib.passwordMount" . }}
-          {{- if and $withoutShell (eq (join " " ((($given.lifecycle).preStop).exec.command | default list)) (printf "/bin/sh -c sleep 3; %v" $softStop)) }}
+          {{- if and
+              $withoutShell
+              (eq (join " "
+                (ternary list (($given.lifecycle).preStop).exec.command (kindIs "invalid" (($given.lifecycle).preStop).exec.command)))
+                (printf "/bin/sh -c sleep 3; %v" $softStop)) }}
           {{- $canWait := or (eq $haproxy.kubeMinor 0) (ge $haproxy.kubeMinor 30) }}
           {{- $hooks := ternary (dict "preStop" (dict "sleep" (dict "seconds" ("3" | toString | atoi)))) dict $canWait }}
           {{- range $key := keys $given.lifecycle }}

@@ -27,7 +27,7 @@ spec:
             matchLabels: {{- include "redis-ha-2.0.0.yaml" .derived.labels.redisSelector | nindent 14 }}
       ports:
 {{- include "redis-ha-2.0.0.lib.policyPorts" (dict
-    "ports" (concat .derived.memberPorts (include "redis-ha-2.0.0.lib.keptPorts" . | fromJsonArray))
+    "ports" (concat .derived.memberPorts (include "redis-ha-2.0.0.lib.keptPorts" . | fromJsonArray) | default list)
     "Values" .Values) }}
     - to:
         - namespaceSelector: {}

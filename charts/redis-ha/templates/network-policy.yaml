@@ -2,7 +2,7 @@
 {{/* Who may connect to the Redis pods, and where they may connect to. */}}
 {{- include "redis-ha-2.0.0.prepare" . }}
 {{- if not (kindIs "invalid" .derived.networkPolicy) }}
-{{- $innerPorts := concat .derived.memberPorts (include "redis-ha-2.0.0.lib.keptPorts" . | fromJsonArray) }}
+{{- $innerPorts := concat .derived.memberPorts (include "redis-ha-2.0.0.lib.keptPorts" . | fromJsonArray) | default list }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 {{- include "redis-ha-2.0.0.lib.metadata" (dict

@@ -144,9 +144,11 @@ spec:
           {{- else if $customImage }}
           {{- include "redis-ha-2.0.0.lib.image.in.statefulset" (dict
               "of" (dict
-                "repository" ((index $.Values.restore $source).image.repository | default
+                "repository" (ternary "" (index $.Values.restore $source).image.repository
+                  (kindIs "invalid" (index $.Values.restore $source).image.repository) | default
                   (ternary "docker.io/s3cmd/s3cmd" "docker.io/lgatica/openssh-client" (eq $source "s3")))
-                "tag" ((index $.Values.restore $source).image.tag | default "latest")
+                "tag" (ternary "" (index $.Values.restore $source).image.tag (kindIs "invalid" (index $.Values.restore $source).image.tag)
+                  | default "latest")
                 "pullPolicy" $.Values.image.pullPolicy)
               "Values" $.Values) }}
           {{- else }}
@@ -189,15 +191,17 @@ spec:
         - name: redis
           {{- include "redis-ha-2.0.0.lib.image.in.statefulset" (dict "of" .Values.image "Values" .Values) }}
           {{- if include "redis-ha-2.0.0.start.isForRedis" (dict "given" .Values.redis) | eq "true" }}
-          command: {{- include "redis-ha-2.0.0.yaml"
-              (concat (list "sh" "/readonly-config/redis_start.sh") (.Values.redis.customCommand | default (list "redis-server"))) | nindent
-              12 }}
+          command: {{- include "redis-ha-2.0.0.yaml" (concat (list "sh" "/readonly-config/redis_start.sh")
+              (ternary "" .Values.redis.customCommand (kindIs "invalid" .Values.redis.customCommand) | default (list "redis-server")))
+              | nindent 12 }}
           args: {{- include "redis-ha-2.0.0.yaml"
               (include "redis-ha-2.0.0.start.arguments" (dict "given" .Values.redis "file" "/data/conf/redis.conf") | fromJsonArray)
               | nindent 12 }}
           {{- else }}
-          command: {{- include "redis-ha-2.0.0.yaml" (.Values.redis.customCommand | default (list "sh")) | nindent 12 }}
-          args: {{- include "redis-ha-2.0.0.yaml" (.Values.redis.customArgs | default (list "/readonly-config/redis_start.sh")) | nindent 12 }}
+          command: {{- include "redis-ha-2.0.0.yaml"
+              (ternary "" .Values.redis.customCommand (kindIs "invalid" .Values.redis.customCommand) | default (list "sh")) | nindent 12 }}
+          args: {{- include "redis-ha-2.0.0.yaml" (ternary "" .Values.redis.customArgs (kindIs "invalid" .Values.redis.customArgs) | default
+              (list "/readonly-config/redis_start.sh")) | nindent 12 }}
           {{- end }}
           env:
             {{- include "redis-ha-2.0.0.lib.podNamespace" . }}
@@ -268,8 +272,9 @@ spec:
         - name: sentinel
           {{- include "redis-ha-2.0.0.lib.image.in.statefulset" (dict "of" .Values.image "Values" .Values) }}
           {{- $byScript := and .derived.mendsSentinelConfig (not (include "redis-ha-2.0.0.start.isForServer" (dict "given" .Values.sentinel) | eq "true")) }}
-          command: {{- include "redis-ha-2.0.0.yaml"
-              (.Values.sentinel.customCommand | default (ternary (list "sh") (list "redis-sentinel") $byScript)) | nindent 12 }}
+          command: {{- include "redis-ha-2.0.0.yaml" (ternary "" .Values.sentinel.customCommand
+              (kindIs "invalid" .Values.sentinel.customCommand) | default (ternary (list "sh") (list "redis-sentinel") $byScript)) | nindent
+              12 }}
           {{- $file := ternary "/health/sentinel_start.sh" "/data/conf/sentinel.conf" $byScript }}
           args: {{- include "redis-ha-2.0.0.yaml"
               (include "redis-ha-2.0.0.start.arguments" (dict "given" .Values.sentinel "file" $file) | fromJsonArray) | nindent 12 }}

@@ -20,15 +20,14 @@ public final class NumberText {
      * Whole numbers without point or exponent ({@code 7.0} gives {@code 7}) when a long holds them, others with the fewest
      * digits that read back as the same double, always with a point ({@code 1.0e+22}).
      *
-     * @throws IllegalArgumentException for NaN and infinities, which neither format can hold, and for unknown numbers
+     * @throws IllegalArgumentException for NaN and infinities, which neither format can hold
      */
     static String of(Number number) {
         if (number instanceof Double || number instanceof Float) {
             return ofDouble(number.doubleValue());
         }
-        if (number instanceof BigDecimal) {
-            throw new IllegalArgumentException(
-                    "cannot write a " + number.getClass().getName());
+        if (number instanceof BigDecimal decimal) {
+            return decimal.stripTrailingZeros().toPlainString();
         }
         return number.toString();
     }
@@ -37,6 +36,9 @@ public final class NumberText {
     static Number inTree(Number number) {
         if (number instanceof Double || number instanceof Float) {
             return number.doubleValue();
+        }
+        if (number instanceof BigDecimal decimal) {
+            return decimal.longValueExact();
         }
         if (number instanceof BigInteger big && big.bitLength() >= 64) {
             return big;

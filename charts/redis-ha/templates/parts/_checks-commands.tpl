@@ -42,7 +42,8 @@
         "Values" $.Values) }}
     {{- $seen = concat $seen (list (lower $command)) }}
   {{- end }}
-  {{- if has (lower $command) (concat $.facts.needed (ternary $.facts.neededWithPassword list (not (empty (or $.Values.auth $.Values.sentinel.auth))))) }}
+  {{- if has (lower $command) (concat $.facts.needed
+      (ternary $.facts.neededWithPassword list (not (empty (or $.Values.auth $.Values.sentinel.auth)))) | default list) }}
     {{- $needed = concat $needed (list $command) }}
   {{- end }}
 {{- end }}

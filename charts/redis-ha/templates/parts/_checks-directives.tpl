@@ -122,7 +122,9 @@
 {{- $tag := ternary (regexReplaceAll $versioned $image "$1") "" (regexMatch (printf "^(?:%v)$" $versioned) $image) }}
 {{- $running := ternary 99999
     (max (add (include "redis-ha-2.0.0.versionNumber" ($tag | default "") | atoi) (ternary 0 99 (contains "." $tag))) 600) (eq $tag "") }}
-{{- $modules := not (empty (or ((.Values.redis.config).loadmodule | default "") (contains "loadmodule" (.Values.redis.customConfig | default "")))) }}
+{{- $modules := not (empty (or
+    (ternary "" (.Values.redis.config).loadmodule (kindIs "invalid" (.Values.redis.config).loadmodule))
+    (contains "loadmodule" (.Values.redis.customConfig | default "")))) }}
 {{- $mayKnowMore := or
     $modules
     (gt (include "redis-ha-2.0.0.versionNumber" ($tag | default "") | atoi)
@@ -168,7 +170,7 @@
       {{- include "redis-ha-2.0.0.checks-directives.arguments" (dict
           "line" $line
           "label" $label
-          "given" (concat (ternary (list "master") list (and $ofSentinel (hasPrefix "master " $kinds))) $line.arguments)
+          "given" (concat (ternary (list "master") list (and $ofSentinel (hasPrefix "master " $kinds))) $line.arguments | default list)
           "kinds" $kinds
           "custom" $server.custom
           "facts" $.facts) }}

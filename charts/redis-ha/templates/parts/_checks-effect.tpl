@@ -164,7 +164,9 @@
 {{- end }}
 {{ range $name, $value := .Values.redis.config | default dict }}
   {{- $lower := lower $name }}
-  {{- $preset := list (index (default dict $.Values.redis.config) $lower | default "") | join "" }}
+  {{- $preset := list
+      (ternary "" (index (default dict $.Values.redis.config) $lower) (kindIs "invalid" (index (default dict $.Values.redis.config) $lower)))
+      | join "" }}
   {{- if and
       (ne $name $lower)
       (ne $preset "")

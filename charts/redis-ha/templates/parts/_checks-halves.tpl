@@ -87,7 +87,8 @@
     {{- if and
         (include "redis-ha-2.0.0.valueAt" (list $.Values (index $keys 0)) | fromJsonArray | first)
         (hasPrefix "http://" (list
-          (include "redis-ha-2.0.0.valueAt" (list $.Values (index $keys 1)) | fromJsonArray | first | default "") | join "")) }}
+          (ternary "" (include "redis-ha-2.0.0.valueAt" (list $.Values (index $keys 1)) | fromJsonArray | first)
+            (kindIs "invalid" (include "redis-ha-2.0.0.valueAt" (list $.Values (index $keys 1)) | fromJsonArray | first))) | join "")) }}
       {{- include "redis-ha-2.0.0.checks-lib.guess" (dict
           "id" "plain-store"
           "key" (index $keys 1)
@@ -332,7 +333,8 @@
       "isGuess" (not $isStack)) }}
 {{- end }}
 {{ $hasSize := not (empty .Values.redis.containerMemory) }}
-{{- $given := include "redis-ha-2.0.0.redisBytes" (list ((.Values.redis.config).maxmemory | default 0) | join "") | atoi }}
+{{- $given := include "redis-ha-2.0.0.redisBytes" (list
+    (ternary 0 (.Values.redis.config).maxmemory (kindIs "invalid" (.Values.redis.config).maxmemory)) | join "") | atoi }}
 {{- $setSize := "Write the memory of Redis in redis.containerMemory, which gives every container requests and a memory limit" }}
 {{- if and (not $redis.hasCustomConfig) (or (gt $given 0) (gt (include "redis-ha-2.0.0.checks-lib.derivedMaxmemory" . | atoi) 0)) }}
   {{- if include "redis-ha-2.0.0.checks-lib.hasDefaultMaxmemory" . | eq "true" }}
@@ -345,8 +347,9 @@
         "at" "") }}
   {{- end }}
   {{- $request := div (include "redis-ha-2.0.0.thousandths" (list
-      (include "redis-ha-2.0.0.valueAt" (list .Values "redis.resources.requests.memory") | fromJsonArray | first | default "") | join ""
-      | default "") | atoi) 1000 }}
+      (ternary "" (include "redis-ha-2.0.0.valueAt" (list .Values "redis.resources.requests.memory") | fromJsonArray | first)
+        (kindIs "invalid" (include "redis-ha-2.0.0.valueAt" (list .Values "redis.resources.requests.memory") | fromJsonArray | first)))
+      | join "" | default "") | atoi) 1000 }}
   {{- if and (not (has "redis.resources" .input.written)) (gt $request 0) (lt $request $given) }}
     {{- include "redis-ha-2.0.0.checks-lib.guess" (dict
         "id" "partial-resources"

@@ -3,7 +3,7 @@
 
 {{- define "redis-ha-2.0.0.checks-inherited.choosesPool" }}
   {{- and
-      (kindIs "map" (.selector | default ""))
+      (kindIs "map" (ternary "" .selector (kindIs "invalid" .selector)))
       (gt (len (.selector | default dict)) (ternary 1 0 (not (empty (index (.selector | default dict) "kubernetes.io/os" | default ""))))) }}
 {{- end }}
 
@@ -30,9 +30,11 @@
         "key" $key
         "isLost" (and
           (include "redis-ha-2.0.0.checks-inherited.choosesPool" (dict
-            "selector" (include "redis-ha-2.0.0.valueAt" (list $.Values (printf "global.%v" $key)) | fromJsonArray | first | default ""))
-            | eq "true")
-          (not (include "redis-ha-2.0.0.checks-inherited.choosesPool" (dict "selector" ($.Values.nodeSelector | default "")) | eq "true")))
+            "selector" (ternary "" (include "redis-ha-2.0.0.valueAt" (list $.Values (printf "global.%v" $key)) | fromJsonArray | first)
+              (kindIs "invalid" (include "redis-ha-2.0.0.valueAt" (list $.Values (printf "global.%v" $key)) | fromJsonArray | first)))) | eq
+            "true")
+          (not (include "redis-ha-2.0.0.checks-inherited.choosesPool" (dict
+            "selector" (ternary "" $.Values.nodeSelector (kindIs "invalid" $.Values.nodeSelector))) | eq "true")))
         "fix" "repeat it in nodeSelector"
         "input" $.input) }}
   {{- end }}

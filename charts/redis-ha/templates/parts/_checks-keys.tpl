@@ -84,7 +84,8 @@
         "other" $named
         "isError" (and (has "no-effect" .rule.refused) (not (has (index .rule.needs 0) .input.written)) (not (has $named .input.written)))) }}
   {{- else if and $isUsed (ne .rule.kind "") }}
-    {{- $value := include "redis-ha-2.0.0.valueAt" (list .Values .key) | fromJsonArray | first | default "" }}
+    {{- $value := ternary "" (include "redis-ha-2.0.0.valueAt" (list .Values .key) | fromJsonArray | first)
+        (kindIs "invalid" (include "redis-ha-2.0.0.valueAt" (list .Values .key) | fromJsonArray | first)) }}
     {{- if kindIs "string" $value }}
       {{- include "redis-ha-2.0.0.checks-keys.ofKind" (dict "key" .key "rule" .rule "given" (list $value | join "") "facts" .facts) }}
     {{- else if kindIs "slice" $value }}

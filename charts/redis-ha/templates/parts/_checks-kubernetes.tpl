@@ -32,10 +32,10 @@
 {{- end }}
 
 {{- define "redis-ha-2.0.0.checks-kubernetes.sysctls" }}
-  {{- if kindIs "slice" (.context.sysctls | default "") }}
+  {{- if kindIs "slice" (ternary "" .context.sysctls (kindIs "invalid" .context.sysctls)) }}
     {{- range $sysctl := .context.sysctls }}
-      {{- if kindIs "map" ($sysctl | default "") }}
-        {{- $name := list ($sysctl.name | default "") | join "" }}
+      {{- if kindIs "map" (ternary "" $sysctl (kindIs "invalid" $sysctl)) }}
+        {{- $name := list (ternary "" $sysctl.name (kindIs "invalid" $sysctl.name)) | join "" }}
         {{- $dotted := replace "/" "." $name }}
         {{- if and (not (regexMatch (printf "^(?:%v)$" $.facts.sysctls.ofPod) $dotted)) (not (regexMatch (printf "^(?:%v)$" $.facts.placeholder) $name)) }}
           {{- include "redis-ha-2.0.0.checks-lib.rule" (dict
@@ -103,7 +103,7 @@
 
 {{- define "redis-ha-2.0.0.checks-kubernetes.amounts" }}
   {{- range $name, $value := .given }}
-    {{- $amount := list ($value | default "") | join "" }}
+    {{- $amount := list (ternary "" $value (kindIs "invalid" $value)) | join "" }}
     {{- if and (ne $amount "") (not (regexMatch (printf "^(?:cpu|memory|ephemeral-storage|hugepages-.*|.*/.*)$") $name)) }}
       {{- include "redis-ha-2.0.0.checks-lib.rule" (dict
           "id" "api/bad-resource-name"

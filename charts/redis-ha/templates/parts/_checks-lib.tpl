@@ -2,9 +2,9 @@
 {{/* What all checks use. */}}
 
 {{- define "redis-ha-2.0.0.checks-lib.memoryLimit" }}
-  {{- ternary
-      (div (include "redis-ha-2.0.0.thousandths" (list (((.Values.redis.resources).limits).memory | default "") | join "") | atoi) 1000) 0
-      (kindIs "map" ((.Values.redis.resources).limits | default "")) }}
+  {{- ternary (div (include "redis-ha-2.0.0.thousandths" (list
+      (ternary "" ((.Values.redis.resources).limits).memory (kindIs "invalid" ((.Values.redis.resources).limits).memory)) | join "") | atoi)
+      1000) 0 (kindIs "map" (ternary "" (.Values.redis.resources).limits (kindIs "invalid" (.Values.redis.resources).limits))) }}
 {{- end }}
 
 {{- define "redis-ha-2.0.0.checks-lib.hasDefaultMaxmemory" }}

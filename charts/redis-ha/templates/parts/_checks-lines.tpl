@@ -28,7 +28,7 @@
   {{- end }}
   {{- if or (eq $name "port") (and (eq $name "tls-port") (or $own.tlsPort (not $hasCertificates))) }}
     {{- $port := ternary "port" "tlsPort" (eq $name "port") }}
-    {{- if ne .line.value (list (index $own $port | default 0) | join "") }}
+    {{- if ne .line.value (list (ternary 0 (index $own $port) (kindIs "invalid" (index $own $port))) | join "") }}
       {{- include "redis-ha-2.0.0.checks-lib.ofLine" (dict
           "id" "other-port"
           "isError" true
@@ -148,7 +148,9 @@
 
 {{- define "redis-ha-2.0.0.checks-lines.missing" }}
   {{- if and
-      (ternary (and (has .key .input.written) (eq (list ((.Values.redis.config).appendonly | default "") | join "") "yes"))
+      (ternary (and
+        (has .key .input.written)
+        (eq (list (ternary "" (.Values.redis.config).appendonly (kindIs "invalid" (.Values.redis.config).appendonly)) | join "") "yes"))
         (has .key .input.changed) (eq .directive "appendonly"))
       .server.complete
       (not (contains (printf "\n%v\n" .directive) .server.names)) }}
@@ -192,7 +194,7 @@
         "key" "tls.enabled"
         "problem" (printf "has no effect on the server, because %v replaces the whole file" $file)
         "fix" (printf "Add the lines 'port 0', 'tls-port %v' and 'tls-replication yes' there, with the files of the certificate." (list
-          ((index .Values .server.name).tlsPort | default 0) | join ""))
+          (ternary 0 (index .Values .server.name).tlsPort (kindIs "invalid" (index .Values .server.name).tlsPort)) | join ""))
         "at" "") }}
   {{- end }}
   {{- include "redis-ha-2.0.0.checks-lines.missing" (dict

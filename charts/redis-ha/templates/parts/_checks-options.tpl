@@ -2,8 +2,12 @@
 {{/* Images, and single values that need nothing but a look at another one. */}}
 
 {{- define "redis-ha-2.0.0.checks-options.pinned" }}
-  {{- $repository := list (include "redis-ha-2.0.0.valueAt" (list .Values .key) | fromJsonArray | first | default "") | join "" }}
-  {{- $tag := list (include "redis-ha-2.0.0.valueAt" (list .Values .tagKey) | fromJsonArray | first | default "") | join "" }}
+  {{- $repository := list
+      (ternary "" (include "redis-ha-2.0.0.valueAt" (list .Values .key) | fromJsonArray | first)
+        (kindIs "invalid" (include "redis-ha-2.0.0.valueAt" (list .Values .key) | fromJsonArray | first))) | join "" }}
+  {{- $tag := list
+      (ternary "" (include "redis-ha-2.0.0.valueAt" (list .Values .tagKey) | fromJsonArray | first)
+        (kindIs "invalid" (include "redis-ha-2.0.0.valueAt" (list .Values .tagKey) | fromJsonArray | first))) | join "" }}
   {{- $withDigest := "^(?:.*@)?(sha\\d+:[A-Za-z0-9]*)$" }}
   {{- $whole := "|sha256:[0-9a-f]{64}|sha384:[0-9a-f]{96}|sha512:[0-9a-f]{128}" }}
   {{- $ofRepository := ternary (regexReplaceAll $withDigest $repository "$1") "" (regexMatch (printf "^(?:%v)$" $withDigest) $repository) }}

@@ -5,7 +5,7 @@
 {{- $ofParent := " If a parent chart reads it, add this check to ignoreChecks." }}
 {{- if .Values.profile }}
   {{- range $itemIndex, $item := ternary .Values.profile (list .Values.profile) (kindIs "slice" .Values.profile) }}
-    {{- $name := ternary ($item | default "") "" (kindIs "string" ($item | default "")) }}
+    {{- $name := ternary (ternary "" $item (kindIs "invalid" $item)) "" (kindIs "string" (ternary "" $item (kindIs "invalid" $item))) }}
     {{- if not (has $name $.facts.profiles) }}
       {{- $meant := include "redis-ha-2.0.0.closest" (list $name $.facts.profiles 2) }}
       {{- include "redis-ha-2.0.0.checks-lib.warning" (dict

@@ -6,7 +6,7 @@
   {{- range $rule := .policy.egress }}
     {{- $onlyDns = not (empty (and $onlyDns $rule.ports)) }}
     {{- range $port := $rule.ports | default list }}
-      {{- $onlyDns = and $onlyDns (regexMatch (printf "^(?:53|1053|5353|8053)$") (list ($port.port | default "") | join "")) }}
+      {{- $onlyDns = and $onlyDns (regexMatch (printf "^(?:53|1053|5353|8053)$") (list (ternary "" $port.port (kindIs "invalid" $port.port)) | join "")) }}
     {{- end }}
   {{- end }}
   {{- if and $onlyDns (regexMatch (printf "^(?:istio|linkerd)$") (.Values.serviceMesh | default "")) }}
@@ -43,7 +43,8 @@
 {{- if and .Values.redis.maxmemoryPercent (has "redis.maxmemoryPercent" .input.written) }}
   {{- if or
       .derived.redis.hasCustomConfig
-      (gt (include "redis-ha-2.0.0.redisBytes" (list ((.Values.redis.config).maxmemory | default 0) | join "") | atoi) 0) }}
+      (gt (include "redis-ha-2.0.0.redisBytes" (list
+        (ternary 0 (.Values.redis.config).maxmemory (kindIs "invalid" (.Values.redis.config).maxmemory)) | join "") | atoi) 0) }}
     {{- include "redis-ha-2.0.0.checks-lib.warning" (dict
         "id" "overridden"
         "key" "redis.maxmemoryPercent"
@@ -72,9 +73,12 @@
       "at" "") }}
 {{- end }}
 {{ if and (not (kindIs "invalid" .derived.hostPath)) (or .Values.affinity (not .Values.hardAntiAffinity)) (gt .derived.replicas 1) }}
-  {{- $terms := include "redis-ha-2.0.0.valueAt" (list
-      .derived.pods.affinity
-      "podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution") | fromJsonArray | first | default list }}
+  {{- $terms := ternary list
+      (include "redis-ha-2.0.0.valueAt" (list .derived.pods.affinity "podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution")
+        | fromJsonArray | first)
+      (kindIs "invalid" (include "redis-ha-2.0.0.valueAt" (list
+        .derived.pods.affinity
+        "podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution") | fromJsonArray | first)) }}
   {{- if and (kindIs "slice" $terms) (eq (len $terms) 1) }}
     {{- include "redis-ha-2.0.0.checks-lib.warning" (dict
         "id" "shared-folder"
@@ -129,14 +133,16 @@
         "at" "") }}
   {{- end }}
 {{- end }}
-{{ if and (contains "alpine" (.Values.image.tag | default "")) (kindIs "slice" ((.Values.dnsConfig).options | default "")) }}
+{{ if and
+    (contains "alpine" (.Values.image.tag | default ""))
+    (kindIs "slice" (ternary "" (.Values.dnsConfig).options (kindIs "invalid" (.Values.dnsConfig).options))) }}
   {{- $hostKey := ternary "standby.host" "join.host" .derived.hasOtherSide }}
   {{- $host := list (include "redis-ha-2.0.0.valueAt" (list .Values $hostKey) | fromJsonArray | first) | join "" }}
   {{- range $option := (.Values.dnsConfig).options }}
     {{- if and
-        (kindIs "map" ($option | default ""))
-        (eq (list ($option.name | default "") | join "") "ndots")
-        (regexMatch (printf "^(?:[012])$") (list ($option.value | default "") | join "")) }}
+        (kindIs "map" (ternary "" $option (kindIs "invalid" $option)))
+        (eq (list (ternary "" $option.name (kindIs "invalid" $option.name)) | join "") "ndots")
+        (regexMatch (printf "^(?:[012])$") (list (ternary "" $option.value (kindIs "invalid" $option.value)) | join "")) }}
       {{- if $.derived.sentinel.speaksHostnames }}
         {{- include "redis-ha-2.0.0.checks-lib.error" (dict
             "id" "few-dots"
@@ -197,7 +203,7 @@
       {{- $admitsAddresses = or
           $admitsAddresses
           (and
-            (kindIs "map" ($peer | default ""))
+            (kindIs "map" (ternary "" $peer (kindIs "invalid" $peer)))
             (not (kindIs "invalid" (include "redis-ha-2.0.0.valueAt" (list $peer "ipBlock") | fromJsonArray | first)))) }}
     {{- end }}
   {{- end }}
@@ -221,8 +227,8 @@
   {{- $capabilities := (.Values.haproxy.containerSecurityContext).capabilities | default dict }}
   {{- $names := "(?is).*\\b(ALL|NET_BIND_SERVICE)\\b.*" }}
   {{- if and
-      (regexMatch (printf "^(?:%v)$" $names) (list ($capabilities.drop | default "") | join ""))
-      (not (regexMatch (printf "^(?:%v)$" $names) (list ($capabilities.add | default "") | join ""))) }}
+      (regexMatch (printf "^(?:%v)$" $names) (list (ternary "" $capabilities.drop (kindIs "invalid" $capabilities.drop)) | join ""))
+      (not (regexMatch (printf "^(?:%v)$" $names) (list (ternary "" $capabilities.add (kindIs "invalid" $capabilities.add)) | join ""))) }}
     {{- include "redis-ha-2.0.0.checks-lib.warning" (dict
         "id" "missing-capability"
         "key" "haproxy.image.repository"

@@ -193,7 +193,8 @@
   {{- end }}
 {{- end }}
 {{ $minReplicas := "redis.config.min-replicas-to-write" }}
-{{- $wanted := index (default dict .Values.redis.config) "min-replicas-to-write" | default "" | toString | atoi }}
+{{- $wanted := ternary "" (index (default dict .Values.redis.config) "min-replicas-to-write")
+    (kindIs "invalid" (index (default dict .Values.redis.config) "min-replicas-to-write")) | toString | atoi }}
 {{- if and (not $isStopped) (gt $wanted $others) (not $redis.hasCustomConfig) (has $minReplicas .input.written) }}
   {{- $there := ternary "1 replica" (printf "%v replicas" (ternary "no" (list $others | join "") (eq $others 0))) (eq $others 1) }}
   {{- include "redis-ha-2.0.0.checks-lib.finding" (dict
@@ -267,8 +268,8 @@
       "id" "open-sentinel"
       "key" "sentinel.auth"
       "problem" "is not set, so Sentinel has no password: whoever reaches it can replace the master"
-      "fix" (printf "Set it to true%v, or write sentinel.auth: false."
-        (ternary "" " with sentinel.existingSecret" (not (empty ($redis.password.generated | default "")))))
+      "fix" (printf "Set it to true%v, or write sentinel.auth: false." (ternary "" " with sentinel.existingSecret"
+        (not (empty (ternary "" $redis.password.generated (kindIs "invalid" $redis.password.generated))))))
       "at" (ternary "sentinel.openToChanges" "auth" (has "sentinel.openToChanges" .input.written))) }}
 {{- end }}
 {{- include "redis-ha-2.0.0.checks-release.server" (dict
@@ -358,10 +359,12 @@
       "rendered" $proxy.hasServiceMonitor) }}
 {{- end }}
 {{ range $object := .derived.extraObjects }}
-  {{- range $data := list ($object.data | default "") ($object.stringData | default "") }}
+  {{- range $data := list (ternary "" $object.data (kindIs "invalid" $object.data)) (ternary "" $object.stringData (kindIs "invalid" $object.stringData)) }}
     {{- if and (eq (list $object.kind | join "") "Secret") (kindIs "map" $data) }}
       {{- range $name, $value := $data }}
-        {{- if and (kindIs "string" ($value | default "")) (regexMatch (printf "^(?:(\\*{8}|KioqKioqKio=)\\s*)$") (list ($value | default "") | join "")) }}
+        {{- if and
+            (kindIs "string" (ternary "" $value (kindIs "invalid" $value)))
+            (regexMatch (printf "^(?:(\\*{8}|KioqKioqKio=)\\s*)$") (list (ternary "" $value (kindIs "invalid" $value)) | join "")) }}
           {{- include "redis-ha-2.0.0.checks-lib.error" (dict
               "id" "values/secret"
               "key" "extraObjects"

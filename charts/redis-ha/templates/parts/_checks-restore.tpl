@@ -37,7 +37,10 @@
       "Write redis://host:port or redis://user:password@host:port, with %40 for an @ in the password." (hasPrefix "rediss:" $uri))
     "restore" $restore
     "sources" $sources) }}
-{{ if and $sources (not (regexMatch (printf "^(?:|dump\\.rdb)$") (list ((.Values.redis.config).dbfilename | default "") | join ""))) }}
+{{ if and
+    $sources
+    (not (regexMatch (printf "^(?:|dump\\.rdb)$") (list
+      (ternary "" (.Values.redis.config).dbfilename (kindIs "invalid" (.Values.redis.config).dbfilename)) | join ""))) }}
   {{- include "redis-ha-2.0.0.checks-lib.error" (dict
       "id" "restore-file"
       "key" "redis.config.dbfilename"

@@ -59,8 +59,8 @@
 {{- define "redis-ha-2.0.0.checks-rules.smallestLimits" }}
   {{- $millicores := index .facts.thresholds (printf "%v_MILLICORES" .container) | toString | atoi }}
   {{- $mebibytes := index .facts.thresholds (printf "%v_MEBIBYTES" .container) | toString | atoi }}
-  {{- $cpu := include "redis-ha-2.0.0.thousandths" (list ((.given.limits).cpu | default "") | join "") | atoi }}
-  {{- $bytes := include "redis-ha-2.0.0.thousandths" (list ((.given.limits).memory | default "") | join "") | atoi }}
+  {{- $cpu := include "redis-ha-2.0.0.thousandths" (list (ternary "" (.given.limits).cpu (kindIs "invalid" (.given.limits).cpu)) | join "") | atoi }}
+  {{- $bytes := include "redis-ha-2.0.0.thousandths" (list (ternary "" (.given.limits).memory (kindIs "invalid" (.given.limits).memory)) | join "") | atoi }}
   {{- if and (gt $cpu 0) (lt $cpu $millicores) }}
     {{- include "redis-ha-2.0.0.checks-lib.rule" (dict
         "id" "ha/limit-too-small"
@@ -125,18 +125,18 @@
       (has (list (include "redis-ha-2.0.0.valueAt" (list $object "metadata.namespace") | fromJsonArray | first) | join "") (list
         ""
         $.derived.names.namespace)) }}
-    {{- $least := ternary ($object.spec.minReplicaCount | default 0)
+    {{- $least := ternary (ternary 0 $object.spec.minReplicaCount (kindIs "invalid" $object.spec.minReplicaCount))
         (ternary 1 $object.spec.minReplicas (kindIs "invalid" $object.spec.minReplicas)) $isKeda | toString | atoi }}
     {{- $most := ternary (ternary 100 $object.spec.maxReplicaCount (kindIs "invalid" $object.spec.maxReplicaCount))
-        ($object.spec.maxReplicas | default 0) $isKeda | toString | atoi }}
+        (ternary 0 $object.spec.maxReplicas (kindIs "invalid" $object.spec.maxReplicas)) $isKeda | toString | atoi }}
     {{- $ofScaler := include "redis-ha-2.0.0.valueAt" (list $object "metadata.annotations") | fromJsonArray | first | default dict }}
-    {{- $triggers := $object.spec.triggers | default list }}
+    {{- $triggers := ternary list $object.spec.triggers (kindIs "invalid" $object.spec.triggers) }}
     {{- $onlyCron := not (empty (and (kindIs "slice" $triggers) $triggers)) }}
     {{- if $onlyCron }}
       {{- range $trigger := $triggers }}
         {{- $onlyCron = and
             $onlyCron
-            (kindIs "map" ($trigger | default ""))
+            (kindIs "map" (ternary "" $trigger (kindIs "invalid" $trigger)))
             (eq (list (include "redis-ha-2.0.0.valueAt" (list $trigger "type") | fromJsonArray | first) | join "") "cron") }}
       {{- end }}
     {{- end }}
@@ -247,7 +247,9 @@
     (ne (include "redis-ha-2.0.0.directive" (list $redisConf "save")) "")
     (not (regexMatch (printf "^(?:(?is)(.*\\n)?[ \\t]*save(\\s.*)?)$") $redisConf)) }}
 {{- $copiesInFiles := add (ternary 1 0 $saves) (ternary 2 0 (eq (lower (include "redis-ha-2.0.0.directive" (list $redisConf "appendonly"))) "yes")) }}
-{{- $inFiles := ternary (mul $copiesInFiles $maxmemory) 0 (and $onEmptyDir (eq (list ((.Values.emptyDir).medium | default "") | join "") "Memory")) }}
+{{- $inFiles := ternary (mul $copiesInFiles $maxmemory) 0 (and
+    $onEmptyDir
+    (eq (list (ternary "" (.Values.emptyDir).medium (kindIs "invalid" (.Values.emptyDir).medium)) | join "") "Memory")) }}
 {{- if lt $limit (index .facts.thresholds "LEAST_BYTES" | toString | atoi) }}
 {{- else if eq $maxmemory 0 }}
   {{- if and
@@ -283,9 +285,8 @@
       "fix" ""
       "facts" .facts) }}
 {{- end }}
-{{- $volume := div (include "redis-ha-2.0.0.thousandths"
-    (ternary (.Values.persistentVolume.size | default "") (list ((.Values.emptyDir).sizeLimit | default "") | join "") $claims | default "")
-    | atoi) 1000 }}
+{{- $volume := div (include "redis-ha-2.0.0.thousandths" (ternary (.Values.persistentVolume.size | default "") (list
+    (ternary "" (.Values.emptyDir).sizeLimit (kindIs "invalid" (.Values.emptyDir).sizeLimit)) | join "") $claims | default "") | atoi) 1000 }}
 {{- if and (or $claims $onEmptyDir) (ge $volume (index .facts.thresholds "LEAST_BYTES" | toString | atoi)) (lt $volume $maxmemory) }}
   {{- include "redis-ha-2.0.0.checks-lib.rule" (dict
       "id" "ha/volume-too-small"
@@ -336,7 +337,7 @@
       "fix" ""
       "facts" .facts) }}
 {{- end }}
-{{- range $command := concat .facts.needed (ternary .facts.neededWithPassword list $redis.hasPassword) }}
+{{- range $command := concat .facts.needed (ternary .facts.neededWithPassword list $redis.hasPassword) | default list }}
   {{- if and
       (contains "rename-command" $redisConf)
       (regexMatch (printf "^(?:%v)$" (printf "(?is)(.*\\n)?[ \\t]*rename-command[ \\t]+\\x22?%v\\x22?[ \\t].*" $command)) $redisConf)
@@ -408,7 +409,7 @@
       {{- $leadsOut = or
           $leadsOut
           (and
-            (kindIs "map" ($peer | default ""))
+            (kindIs "map" (ternary "" $peer (kindIs "invalid" $peer)))
             (or
               (not (kindIs "invalid" (include "redis-ha-2.0.0.valueAt" (list $peer "ipBlock.cidr") | fromJsonArray | first)))
               (and
@@ -421,7 +422,7 @@
       {{- $protocols = concat $protocols (list "UDP" "TCP") }}
     {{- end }}
     {{- range $entry := $rule.ports | default list }}
-      {{- $first := $entry.port | default 0 | toString | atoi }}
+      {{- $first := ternary 0 $entry.port (kindIs "invalid" $entry.port) | toString | atoi }}
       {{- $last := ternary $first $entry.endPort (kindIs "invalid" $entry.endPort) | toString | atoi }}
       {{- range $port := list 53 1053 5353 8053 }}
         {{- if and $leadsOut (or (eq $first 0) (and (le $first $port) (le $port $last))) }}
@@ -460,7 +461,7 @@
       "mustStay" 0
       "facts" .facts) }}
   {{- if and $deployment (eq $proxies 1) (gt $members 1) }}
-    {{- $limits := .derived.haproxy.pods.updateStrategy.rollingUpdate | default dict }}
+    {{- $limits := ternary dict .derived.haproxy.pods.updateStrategy.rollingUpdate (kindIs "invalid" .derived.haproxy.pods.updateStrategy.rollingUpdate) }}
     {{- $stopsFirst := or
         (not $rolls)
         (regexMatch (printf "^(?:0%%?)$") (list (ternary "25%" $limits.maxSurge (kindIs "invalid" $limits.maxSurge)) | join ""))

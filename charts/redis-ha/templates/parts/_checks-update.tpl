@@ -34,7 +34,7 @@
 {{- $anyway := "To update anyway, set redis.forceUpdate=true." }}
 {{- $withValues := ternary "Give the values of the release with -f or --reset-then-reuse-values."
     "Give all values of the release, since none is copied from the installed one." .change.byHelm }}
-{{- $metadata := .change.installed.metadata | default dict }}
+{{- $metadata := ternary dict .change.installed.metadata (kindIs "invalid" .change.installed.metadata) }}
 {{- $madeBy := list (index ($metadata.annotations | default dict) "redisha.dev/version") | join "" }}
 {{- if and
     (not $isForced)
@@ -219,10 +219,12 @@
         "problem" (printf "the installed StatefulSet has %v, and Kubernetes cannot change that" $before)
         "fix" (printf "Use the installed value. Or %v; the pods keep running.%v [%v]"
           (ternary (printf "%vupgrade" $orphan) (printf "render without --from, and %vapply" $orphan) $.change.byHelm)
-          (index $volumes $key | default "") $id)) }}
+          (ternary "" (index $volumes $key) (kindIs "invalid" (index $volumes $key))) $id)) }}
   {{- end }}
 {{- end }}
-{{ $pod := ((.change.installed.spec | default dict).template | default dict).spec | default dict }}
+{{ $pod := ternary dict
+    ((.change.installed.spec | default dict).template | default dict).spec
+    (kindIs "invalid" ((.change.installed.spec | default dict).template | default dict).spec) }}
 {{- range $container := $pod.initContainers | default list }}
   {{- if and (not $isForced) (gt $.derived.replicas 1) (regexMatch (printf "^(?:(.*/)?redis:v?6([-.@][^/]*)?)$") (list $container.image | join "")) }}
     {{- range $variable := $container.env | default list }}
@@ -251,18 +253,19 @@
       "problem" (printf "the installed Redis of StatefulSet %v does not save, so stopping its members would erase the data" $server)
       "fix" "Turn saving on in an update of its own, and stop the release when that has finished. [stop-erases-data]") }}
 {{- end }}
-{{ $spec := .change.installed.spec | default dict }}
-{{- $status := .change.installed.status | default dict }}
+{{ $spec := ternary dict .change.installed.spec (kindIs "invalid" .change.installed.spec) }}
+{{- $status := ternary dict .change.installed.status (kindIs "invalid" .change.installed.status) }}
 {{- $strategy := .derived.pods.updateStrategy }}
 {{- $members := ternary 1 $spec.replicas (kindIs "invalid" $spec.replicas) | toString | atoi }}
-{{- $ready := $status.readyReplicas | default 0 | toString | atoi }}
+{{- $ready := ternary 0 $status.readyReplicas (kindIs "invalid" $status.readyReplicas) | toString | atoi }}
 {{- $staying := min $members .derived.replicas }}
 {{- $tooMany := max (sub .derived.replicas .derived.majority) 1 }}
 {{- if and (not $isForced) (not $stops) (gt (mul $ready 2) $members) (ge (sub $members $ready) $tooMany) }}
   {{- $replacesPods := and
       (eq (list $spec.podManagementPolicy | join "") "Parallel")
       (ne (list $strategy.type | join "") "OnDelete")
-      (lt (($strategy.rollingUpdate | default dict).partition | default 0 | toString | atoi) $staying) }}
+      (lt (ternary 0 ($strategy.rollingUpdate | default dict).partition
+        (kindIs "invalid" ($strategy.rollingUpdate | default dict).partition) | toString | atoi) $staying) }}
   {{- $isRollingOut := ne (list $status.currentRevision | join "") (list $status.updateRevision | join "") }}
   {{- $begins := ternary (and (not .change.changesPods) (eq (list ($spec.updateStrategy | default dict).type | join "") "OnDelete"))
       .change.changesPods $isRollingOut }}
@@ -294,7 +297,7 @@
   {{- $hasMajority := gt (mul $ready 2) $members }}
   {{- $hasClaims := not (empty $spec.volumeClaimTemplates) }}
   {{- $hasHostPath := false }}
-  {{- $oldPods := ($spec.template | default dict).spec | default dict }}
+  {{- $oldPods := ternary dict ($spec.template | default dict).spec (kindIs "invalid" ($spec.template | default dict).spec) }}
   {{- range $volume := $oldPods.volumes | default list }}
     {{- $hasHostPath = or $hasHostPath (and (eq (list $volume.name | join "") "data") (not (kindIs "invalid" $volume.hostPath))) }}
   {{- end }}
@@ -302,7 +305,8 @@
       (regexMatch (printf "^(?:/data(/.*)?)$") (include "redis-ha-2.0.0.directive" (list $oldConfig "dir")))
       (eq (include "redis-ha-2.0.0.directive" (list $oldConfig "include")) "") }}
   {{- range $container := $oldPods.containers | default list }}
-    {{- $words := printf "%v %v" (join " " ($container.command | default list)) (join " " ($container.args | default list)) }}
+    {{- $words := printf "%v %v" (join " " (ternary list $container.command (kindIs "invalid" $container.command)))
+        (join " " (ternary list $container.args (kindIs "invalid" $container.args))) }}
     {{- $isKnown = and $isKnown (not (and (eq (list $container.name | join "") "redis") (contains "--" $words))) }}
   {{- end }}
   {{- $newConfig := include "redis-ha-2.0.0.checks-lib.givenConfig" . }}
@@ -473,7 +477,7 @@
       "problem" "these values give Redis a password, so clients without the password are cut off when its pod restarts."
       "fix" "A release with one member has no time in which it accepts both.") }}
 {{- end }}
-{{ $newProxy := list (index .mainFiles "haproxy.cfg" | default "") | join "" }}
+{{ $newProxy := list (ternary "" (index .mainFiles "haproxy.cfg") (kindIs "invalid" (index .mainFiles "haproxy.cfg"))) | join "" }}
 {{- range $frontendIndex, $frontend := list (list "ft_redis_master" "the master") (list "ft_redis_slave" "reads") }}
   {{- $was := include "redis-ha-2.0.0.checks-update.bindOf" (dict "frontend" (index $frontend 0) "conf" (index $.change.files "haproxy.cfg" | default "")) }}
   {{- $becomes := include "redis-ha-2.0.0.checks-update.bindOf" (dict "frontend" (index $frontend 0) "conf" $newProxy) }}

@@ -100,7 +100,9 @@ listen lua_to_{{ include "redis-ha-2.0.0.shellWord" .kind }}
     {{- if ne .haproxy.clientCa "" }} verify required ca-file {{ include "redis-ha-2.0.0.shellWord" .haproxy.clientCa }}{{ end }}{{ end }}
 
 {{- define "redis-ha-2.0.0.haproxy.keepAlive" }}
-{{- $written := list (index (default dict .Values.redis.config) "tcp-keepalive" | default "") | join "" }}
+{{- $written := list
+    (ternary "" (index (default dict .Values.redis.config) "tcp-keepalive")
+      (kindIs "invalid" (index (default dict .Values.redis.config) "tcp-keepalive"))) | join "" }}
 {{- $seconds := ternary (min ($written | toString | atoi) 32767) 300 (regexMatch (printf "^(?:\\d{1,9})$") $written) }}
 {{- if ne $seconds 0 }}
   # Without keep-alive, a client that has vanished stays blocked in Redis and takes the next job.

@@ -9,7 +9,8 @@
 
 {{- define "redis-ha-2.0.0.lib.keptPorts" }}
   {{- concat (include "redis-ha-2.0.0.lib.keptPort" (dict "port" 6379 "Values" .Values "derived" .derived) | fromJsonArray)
-      (include "redis-ha-2.0.0.lib.keptPort" (dict "port" 26379 "Values" .Values "derived" .derived) | fromJsonArray) | toJson }}
+      (include "redis-ha-2.0.0.lib.keptPort" (dict "port" 26379 "Values" .Values "derived" .derived) | fromJsonArray) | default list
+      | toJson }}
 {{- end }}
 
 {{- define "redis-ha-2.0.0.lib.metadata" }}
@@ -227,7 +228,8 @@ metadata:
       {{- else if and .Values.global.imagePullSecrets (kindIs "slice" .Values.global.imagePullSecrets) }}
         {{- $isFirst := true }}
         {{- range $secret := .Values.global.imagePullSecrets }}
-          {{- $name := (ternary (dict "name" $secret) $secret (kindIs "string" $secret)).name | default "" }}
+          {{- $name := ternary "" (ternary (dict "name" $secret) $secret (kindIs "string" $secret)).name
+              (kindIs "invalid" (ternary (dict "name" $secret) $secret (kindIs "string" $secret)).name) }}
           {{- if and (kindIs "string" $name) (ne $name "") (not (contains "{{" $name)) }}
             {{- if $isFirst }}
       imagePullSecrets:
@@ -526,8 +528,8 @@ spec:
         (ternary (dict "path" (.monitor.telemetryPath | default "")) dict (not (empty (.monitor.telemetryPath | default ""))))
         (ternary (dict "scrapeTimeout" (.monitor.timeout | default "")) dict (not (empty (.monitor.timeout | default ""))))
         (.monitor.endpointAdditionalProperties | default dict)
-        (ternary (dict "metricRelabelings" (.monitor.metricRelabelings | default "")) dict
-          (not (empty (.monitor.metricRelabelings | default ""))))
-        (ternary (dict "relabelings" (.monitor.relabelings | default "")) dict (not (empty (.monitor.relabelings | default "")))))
-        | fromJson) | nindent 6 }}
+        (ternary (dict "metricRelabelings" (ternary "" .monitor.metricRelabelings (kindIs "invalid" .monitor.metricRelabelings))) dict
+          (not (empty (ternary "" .monitor.metricRelabelings (kindIs "invalid" .monitor.metricRelabelings)))))
+        (ternary (dict "relabelings" (ternary "" .monitor.relabelings (kindIs "invalid" .monitor.relabelings))) dict
+          (not (empty (ternary "" .monitor.relabelings (kindIs "invalid" .monitor.relabelings)))))) | fromJson) | nindent 6 }}
 {{- end }}

@@ -27,11 +27,12 @@ rename-command {{ include "redis-ha-2.0.0.redisWord" $command }} ""
 {{- end }}
 {{- end }}
 {{- $megabytes := 0 }}
-{{- if eq (include "redis-ha-2.0.0.redisBytes" (list ((.Values.redis.config).maxmemory | default 0) | join "") | atoi) 0 }}
+{{- if eq (include "redis-ha-2.0.0.redisBytes" (list
+    (ternary 0 (.Values.redis.config).maxmemory (kindIs "invalid" (.Values.redis.config).maxmemory)) | join "") | atoi) 0 }}
 {{- $megabytes = include "redis-ha-2.0.0.checks-lib.derivedMaxmemory" . | atoi }}
 {{- end }}
-{{- $room := ternary
-    (div (include "redis-ha-2.0.0.redisBytes" (list ((.Values.redis.config).maxmemory | default 0) | join "") | atoi) 1048576) $megabytes
+{{- $room := ternary (div (include "redis-ha-2.0.0.redisBytes" (list
+    (ternary 0 (.Values.redis.config).maxmemory (kindIs "invalid" (.Values.redis.config).maxmemory)) | join "") | atoi) 1048576) $megabytes
     (eq $megabytes 0) }}
 {{- if and
     (gt .derived.replicas 1)

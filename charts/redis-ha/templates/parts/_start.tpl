@@ -45,7 +45,7 @@
 
 {{- define "redis-ha-2.0.0.start.arguments" }}
   {{- concat (ternary (list .file) list (or (include "redis-ha-2.0.0.start.lacksFile" . | eq "true") (not .given.customArgs)))
-      (.given.customArgs | default list) | toJson }}
+      (.given.customArgs | default list) | default list | toJson }}
 {{- end }}
 
 {{- define "redis-ha-2.0.0.start.isForShell" }}

@@ -75,12 +75,23 @@ record Code(String text, boolean compound, Shape shape) {
         return is(Kind.CONDITION) ? call(Kind.BOOLEAN, "empty", this).not() : this;
     }
 
-    /** FreeMarker's {@code !}. Helm's {@code default} also replaces 0, false and "", so it serves for empty fallbacks only. */
+    /** FreeMarker's {@code !}. Helm's {@code default} also replaces 0, false and "", so it serves only if the fallback is that value. */
     Code orElse(Code fallback) {
-        Shape result = is(Kind.UNKNOWN) ? shape : new Shape(shape.kind(), fallback.shape.optional(), shape.below());
-        if (List.of("\"\"", "0", "false", "dict", "list").contains(fallback.text)) {
-            return pipe(shape.kind(), "default " + fallback.text).as(result);
-        }
-        return call(result, "ternary", List.of(fallback, this, isMissing()));
+        return is(fallback.shape.kind()) ? orIfEmpty(fallback) : orIfMissing(fallback);
+    }
+
+    /** The same where it does not matter whether an empty fallback replaces another empty value. */
+    Code orIfEmpty(Code fallback) {
+        return List.of("\"\"", "0", "false", "dict", "list").contains(fallback.text)
+                ? pipe(shape.kind(), "default " + fallback.text).as(shapeWith(fallback))
+                : orIfMissing(fallback);
+    }
+
+    private Code orIfMissing(Code fallback) {
+        return call(shapeWith(fallback), "ternary", List.of(fallback, this, isMissing()));
+    }
+
+    private Shape shapeWith(Code fallback) {
+        return is(Kind.UNKNOWN) ? shape : new Shape(shape.kind(), fallback.shape.optional(), shape.below());
     }
 }

@@ -116,7 +116,7 @@ final class Directives {
     }
 
     private void loop(Syntax node) {
-        Code items = expressions.of(node.part(0));
+        Code items = expressions.container(node.part(0));
         String item = node.part(node.parts().size() - 1).text();
         Map<String, Shape> variables = new LinkedHashMap<>();
         if (node.parts().size() == 3) {

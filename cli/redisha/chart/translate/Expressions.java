@@ -33,12 +33,23 @@ record Expressions(Translator translator, Scope scope) {
             case "HashLiteral" -> map(all(node.parts()));
             case "ParentheticalExpression" -> of(node.part(0));
             case "Dot", "DotBeforeMethodCall" ->
-                of(node.part(0)).member(node.part(1).text());
-            case "DynamicKeyName" -> item(of(node.part(0)), node.part(1));
+                container(node.part(0)).member(node.part(1).text());
+            case "DynamicKeyName" -> item(container(node.part(0)), node.part(1));
             case "MethodCall" -> call(node);
             case "BuiltIn" -> new BuiltIns(this).value(node);
             default -> operation(node);
         };
+    }
+
+    /** A map or list of which only items are read. No empty value has any, so the short {@code default} serves for each. */
+    Code container(Syntax node) {
+        if (node.is("ParentheticalExpression")) {
+            return container(node.part(0));
+        }
+        if (node.is("DefaultToExpression") && !node.part(1).is("None")) {
+            return of(node.part(0)).orIfEmpty(of(node.part(1)));
+        }
+        return of(node);
     }
 
     List<Code> all(List<Syntax> nodes) {
@@ -97,7 +108,11 @@ record Expressions(Translator translator, Scope scope) {
             return Code.include("merge", list(operands)).pipe(Kind.MAP, "fromJson");
         }
         if (kinds.contains(Kind.LIST)) {
-            return Code.call(Shape.of(Kind.LIST), "concat", operands);
+            // Of empty lists, "concat" makes one that is written as null.
+            Code joined = Code.call(Shape.of(Kind.LIST), "concat", operands);
+            return operands.stream().anyMatch(each -> each.text().startsWith("list "))
+                    ? joined
+                    : joined.pipe(Kind.LIST, "default list");
         }
         if (kinds.stream().allMatch(Kind.NUMBER::equals)) {
             return Code.call(Shape.of(Kind.NUMBER), "add", operands);

@@ -29,6 +29,9 @@ class TranslatorTest {
             <#assign n = 0>[=n!5] [=n?has_content?c] [=''?has_content?c]        | 0 true false
             <#assign v = 1><#macro m a b=a>[=a + b + v]</#macro><@m 1/> <@m 'x'/> | 3 xx1
             [=({'a': {'b': 1}} + {'a': {'c': 1}}).a?keys?join(',')]             | c
+            <#assign m = {}>[=(m!'')?is_hash?c]                                 | true
+            <#list [{}, 'a'] as x>[=(x!'')?is_hash?c] </#list>                  | `true false `
+            <#assign l = [] + []>a [=node(l)]                                   | a []
             """)
     void helm_writes_the_same_text(String template, String text, @TempDir Path folder) {
         Translator translator = translator(template.replace('~', '\n'));

@@ -3,7 +3,6 @@ package redisha.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -343,7 +342,7 @@ class YamlWriterTest {
         List<Object> endless = new ArrayList<>();
         endless.add(endless);
         for (Object value : Arrays.asList(
-                Double.NaN, Double.POSITIVE_INFINITY, BigDecimal.ONE, 'c', new Object(), endless, Map.of(1, 2))) {
+                Double.NaN, Double.POSITIVE_INFINITY, 'c', new Object(), endless, Map.of(1, 2))) {
             assertThatThrownBy(() -> YamlWriter.write(List.of(value)))
                     .as("%s", value.getClass())
                     .isInstanceOf(IllegalArgumentException.class);
