@@ -40,7 +40,7 @@ Release [=names.release] in namespace [=names.namespace] is stopped. To start it
 Release [=names.release] in namespace [=names.namespace]: [=release.replicas] Redis server<#if release.replicas != 1>s</#if>, each with a Sentinel.
 </#if>
 <#assign distribution = values.haproxy.service.trafficDistribution>
-<#if release.hasHaproxy && release.haproxy.kubeMinor == 0 && (distribution == "ifSupported"
+<#if release.hasHaproxy && release.kubeMinor == 0 && (distribution == "ifSupported"
     || distribution == "auto" && values.haproxy.kind == "DaemonSet" && values.serviceMesh != "linkerd")>
 
 For Kubernetes 1.34 or newer, render with --kube-version. Clients then use the proxy of their own node

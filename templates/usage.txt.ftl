@@ -43,9 +43,9 @@ Try it with any Redis client at localhost:[=values.haproxy.servicePort], while t
 Try it by asking a Sentinel for the master:
   <#-- The password is where the command runs, so nobody has to type it. The options for TLS depend on the version of redis-cli. -->
   <#if sentinel.ports.dialledWithTls>
-  kubectl exec -n [=names.namespace] [=names.member(0)] -c sentinel -- sh -c '. /health/settings.sh; . /health/connect.sh; exec_sentinel localhost [=question]'
+  kubectl exec -n [=names.namespace] [=names.member[0]] -c sentinel -- sh -c '. /health/settings.sh; . /health/connect.sh; exec_sentinel localhost [=question]'
   <#else>
-  kubectl exec -n [=names.namespace] [=names.member(0)] -c sentinel -- <#if sentinel.hasPassword>sh -c 'REDISCLI_AUTH=$(cat /run/redisha/passwords/sentinel) </#if>redis-cli -p [=sentinel.ports.dialled] [=question]<#if sentinel.hasPassword>'</#if>
+  kubectl exec -n [=names.namespace] [=names.member[0]] -c sentinel -- <#if sentinel.hasPassword>sh -c 'REDISCLI_AUTH=$(cat /run/redisha/passwords/sentinel) </#if>redis-cli -p [=sentinel.ports.dialled] [=question]<#if sentinel.hasPassword>'</#if>
   </#if>
 </#if>
 

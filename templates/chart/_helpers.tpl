@@ -7,16 +7,20 @@ compares the values with it.
   {{- if not .derived }}
     {{- include "redisha.values" . }}
     {{- include "redisha.check.input" . }}
+    {{- $_ := set . "kept" dict }}
     {{- if .Release.IsUpgrade }}
       {{- $name := print (include "redis-ha.fullname" .) "-server" }}
       {{- $_ := set . "installed" (lookup "apps/v1" "StatefulSet" .Release.Namespace $name) }}
+    {{- end }}
+    {{- if .installed }}
       {{- include "redisha.installed.keep" . }}
     {{- end }}
     {{- include "redisha.check" (list . "directives" "values") }}
     {{- include "redisha.derive" . }}
-    {{- include "redisha.installed.noLendingProxy" . }}
+    {{- if .installed }}
+      {{- include "redisha.installed.keepProxies" . }}
+    {{- end }}
     {{- include "redisha.passwords" . }}
-    {{- include "redisha.derive.logins" . }}
     {{- include "redisha.check" (list . "release" "halves" "rules") }}
     {{- include "redisha.conflicts" . }}
     {{- include "redisha.files" . }}

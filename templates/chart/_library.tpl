@@ -117,3 +117,10 @@ the two equal. Text of another form gives 0 or nothing; a number that is too lar
 {{- define "redisha.percentEncoded" }}
   {{- urlquery . | replace "+" "%20" }}
 {{- end }}
+
+{{/* The other way round. urlParse decodes %40 and the like in a fragment, but not in a password. */}}
+{{- define "redisha.percentDecoded" }}
+  {{- if not (regexReplaceAll "%[0-9A-Fa-f]{2}" . "" | contains "%") }}
+    {{- (print "#" . | urlParse).fragment }}
+  {{- end }}
+{{- end }}

@@ -63,12 +63,11 @@ has as .Subcharts.NAME, where NAME is the alias if there is one: include "redis-
 
 {{/* The members of redisha's record model.Address, in JSON; nothing if no Service leads only to the master. */}}
 {{- define "redisha.address" }}
-  {{- $full := include "redis-ha.fullname" . }}
-  {{- $proxy := .Values.haproxy }}
-  {{- $redis := .Values.redis }}
-  {{- if $proxy.enabled }}
-    {{- dict "host" (print $full "-haproxy") "port" $proxy.servicePort "scheme" (ternary "rediss" "redis" $proxy.tls.enabled) | toJson }}
-  {{- else if eq .Values.replicas 1 }}
-    {{- dict "host" $full "port" (or $redis.port $redis.tlsPort) "scheme" (eq $redis.port 0 | ternary "rediss" "redis") | toJson }}
+  {{- $context := dict "Values" .Values "derived" (dict "names" (dict "full" (include "redis-ha.fullname" .))) }}
+  {{- range list "members" "names" "address" }}
+    {{- $_ := include (print "redisha.release-" .) $context }}
+  {{- end }}
+  {{- with $context.derived.address }}
+    {{- toJson . }}
   {{- end }}
 {{- end }}

@@ -5,13 +5,13 @@ sees no cluster, every rendering would make another, so the chart renders no Sec
 {{- define "redisha.passwords" }}
   {{- range $server := list "redis" "sentinel" }}
     {{- $password := (get $.derived $server).password | default dict }}
-    {{- if and (hasKey $password "literal") (not $password.literal) }}
+    {{- if $password.awaited }}
       {{- $search := dict "top" $ "server" $server "password" $password }}
       {{- include "redisha.passwords.installed" $search }}
       {{- if or $search.isOfUser (not (or $password.literal (include "redisha.seesCluster" $))) }}
-        {{- $_ := set (unset $password "literal") "awaited" true }}
+        {{- $_ := unset $password "literal" }}
       {{- else }}
-        {{- $_ := set (set $password "generated" true) "literal" ($password.literal | default (randAlphaNum 32)) }}
+        {{- $_ := set (set (set $password "awaited" false) "generated" true) "literal" ($password.literal | default (randAlphaNum 32)) }}
       {{- end }}
     {{- end }}
   {{- end }}

@@ -71,13 +71,7 @@
       {{- end }}
     {{- end }}
   {{- end }}
-  {{- range dig "spec" "template" "spec" "containers" list .installed }}
-    {{- if has .name (list "redis" "sentinel") }}
-      {{- range .env }}
-        {{- $_ := set $.change "variables" (append $.change.variables .name) }}
-      {{- end }}
-    {{- end }}
-  {{- end }}
+  {{- $_ := set .change "variables" .found.variables }}
 
   {{- $old := include "redisha.installed.values" .installed | fromJson }}
   {{- range $key, $new := include "redisha.installed.values" $wanted | fromJson }}
@@ -96,7 +90,7 @@
   {{- end }}
   {{- $selectors := list (dig "spec" "selector" "matchLabels" dict .installed) $wanted.spec.selector.matchLabels }}
   {{- $otherService := ne (dig "spec" "serviceName" "" .installed) $wanted.spec.serviceName }}
-  {{- $_ := set .change "changesSelector" (or $otherService (ne (include "redisha.update.lacks" $selectors) "")) }}
+  {{- $_ = set .change "changesSelector" (or $otherService (ne (include "redisha.update.lacks" $selectors) "")) }}
 
   {{- $oldPods := dict }}
   {{- $newPods := dict }}

@@ -78,7 +78,7 @@ global
 </#if>
   # What the Sentinels call each member. The init container fills this in, and HAProxy follows later changes.
 <#list release.indexes as i>
-  set-var proc.address_[=i] str(<#if release.sentinel.speaksHostnames>[=release.names.announceHost(i)]<#else>REPLACE_ANNOUNCE[=i]</#if>)
+  set-var proc.address_[=i] str(<#if release.sentinel.speaksHostnames>[=release.names.announceHost[i]]<#else>REPLACE_ANNOUNCE[=i]</#if>)
 </#list>
 .if feature(LUA) && version_atleast(3.1)
   # Lua sees booleans as in all earlier versions of HAProxy.
@@ -89,7 +89,7 @@ global
   setenv REDISHA_MEMBERS [=release.replicas]
 <#if release.sentinel.speaksHostnames>
 <#list release.indexes as i>
-  setenv REDISHA_HOST_[=i] [=release.names.announceHost(i)]
+  setenv REDISHA_HOST_[=i] [=release.names.announceHost[i]]
 </#list>
 </#if>
   setenv REDISHA_GROUP [=release.redis.masterGroup]
@@ -197,7 +197,7 @@ backend check_if_redis_is_master_[=i]
   tcp-check expect min-recv 1 string-lf *2\r\n$%[var(proc.address_[=i]),length]\r\n%[var(proc.address_[=i])]\r\n
   default-server fall 1 rise 1 downinter "$REDISHA_RECHECK_INTERVAL"<@tls release.sentinel/>
 <#list release.indexes as j>
-  server R[=j] [=release.names.announceHost(j)]:[=release.sentinel.ports.dialled]
+  server R[=j] [=release.names.announceHost[j]]:[=release.sentinel.ports.dialled]
 </#list>
 
 </#list>
@@ -207,7 +207,7 @@ backend check_if_redis_is_master_[=i]
 backend check_if_joining
 <@redis/>
   tcp-check expect min-recv 1 string role:slave\r\nmaster_host:[=values.join.host?no_esc]\r\nmaster_port:[=values.join.port]\r\n
-  server R0 [=release.names.announceHost(0)]:[=release.redis.ports.dialled]
+  server R0 [=release.names.announceHost[0]]:[=release.redis.ports.dialled]
 
 <@serverName text(values.join.host) values.join.port release.joinsWithTls/>
 backend bk_old
@@ -226,7 +226,7 @@ backend check_if_standby
   tcp-check expect string forwards=yes
   default-server fall [=given.checkFall] rise 1 fastinter 250ms downinter "$REDISHA_RECHECK_INTERVAL"<@tls release.redis/>
 <#list release.indexes as i>
-  server R[=i] [=release.names.announceHost(i)]:[=release.redis.ports.dialled]
+  server R[=i] [=release.names.announceHost[i]]:[=release.redis.ports.dialled]
 </#list>
 
 <@serverName text(values.standby.host) values.standby.port release.otherSideHasTls/>
@@ -246,7 +246,7 @@ backend bk_other_guard
   use-server R[=i] if { var(txn.greeting) -m sub redisha-side-[=i]\r }
 </#list>
 <#list release.indexes as i>
-  server R[=i] [=release.names.announceHost(i)]:[=release.redis.ports.dialled]
+  server R[=i] [=release.names.announceHost[i]]:[=release.redis.ports.dialled]
 </#list>
 
 </#if>
@@ -259,7 +259,7 @@ listen lua_to_[=kind]
   use-server %[so_name] if TRUE
 <#list release.indexes as i>
   bind unix@/run/haproxy/[=kind]_R[=i].sock mode 600 name R[=i]
-  server R[=i] [=release.names.announceHost(i)]:[=server.ports.dialled]
+  server R[=i] [=release.names.announceHost[i]]:[=server.ports.dialled]
 </#list>
 <#if server.ports.dialledWithTls>
   # haproxy_secrets.lua adds a server of this name while it tries a new certificate.
@@ -432,7 +432,7 @@ backend bk_redis_master
 </#list>
 </#if>
 <#list release.indexes as i>
-  server R[=i] [=release.names.announceHost(i)]:[=release.redis.ports.dialled]
+  server R[=i] [=release.names.announceHost[i]]:[=release.redis.ports.dialled]
 </#list>
 
 <#if haproxy.hasReadOnly>
@@ -446,7 +446,7 @@ backend bk_redis_slave
 <@maxclients "slave"/>
 <@closing/>
 <#list release.indexes as i>
-  server R[=i] [=release.names.announceHost(i)]:[=release.redis.ports.dialled]
+  server R[=i] [=release.names.announceHost[i]]:[=release.redis.ports.dialled]
 </#list>
 
 </#if>

@@ -4,7 +4,7 @@
 ---
 apiVersion: v1
 kind: Service
-<@lib.metadata name=release.names.announce(index) labels=release.labels.object annotations=lib.meshMemberPorts() + texts(values.serviceAnnotations)/>
+<@lib.metadata name=release.names.announce[index] labels=release.labels.object annotations=lib.meshMemberPorts() + texts(values.serviceAnnotations)/>
 spec:
   type: ClusterIP
   publishNotReadyAddresses: true
@@ -15,5 +15,5 @@ spec:
       protocol: TCP
       targetPort: [=port]
     </#list>
-  selector: [=node(release.labels.redisSelector + {"statefulset.kubernetes.io/pod-name": release.names.member(index)})]
+  selector: [=node(release.labels.redisSelector + {"statefulset.kubernetes.io/pod-name": release.names.member[index]})]
 </#list>

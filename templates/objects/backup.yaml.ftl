@@ -61,7 +61,7 @@ spec:
       serviceAccountName: [=release.names.serviceAccount]
       automountServiceAccountToken: false
       <#-- rclone would read the variables of a Service named rclone as its options. -->
-      <@lib.podSettings pullSecrets=values.imagePullSecrets withoutServiceLinks=true/>
+      <@lib.podSettings withoutServiceLinks=true/>
       terminationGracePeriodSeconds: 1
       securityContext: [=node(pods.securityContext)]
       <#if pods.nodeSelector?has_content>

@@ -23,8 +23,8 @@ spec:
     - localhost
     <@names release.names.full/>
     <#list release.indexes as i>
-    <@names release.names.announce(i)/>
-    <@names release.names.member(i) + "." + release.names.full/>
+    <@names release.names.announce[i]/>
+    <@names release.names.member[i] + "." + release.names.full/>
     </#list>
     <#if release.hasHaproxy>
     <@names release.names.haproxy/>

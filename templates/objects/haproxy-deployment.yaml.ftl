@@ -59,7 +59,7 @@ spec:
       <#-- Proxies without members never become ready, and a DaemonSet cannot be scaled. No node has this label. -->
       <#assign onNoNode = values.replicas == 0 && given.kind == "DaemonSet">
       <@lib.placement of=onNoNode?then({"nodeSelector": {"redisha.dev/stopped": "true"}}, pods)/>
-      <@lib.podSettings pullSecrets=given.imagePullSecrets/>
+      <@lib.podSettings section=given/>
       initContainers:
         - name: config-init
           <@lib.image of=given.image + lib.optional("repository", initImage.repository) + lib.optional("tag", initImage.tag) + lib.optional("pullPolicy", initImage.pullPolicy)/>
@@ -132,7 +132,7 @@ spec:
             <@lib.passwordMount/>
           <#if withoutShell && ((given.lifecycle.preStop.exec.command)![])?join(" ") == "/bin/sh -c sleep 3; " + softStop>
           <#-- Kubernetes can wait by itself from 1.30 on. -->
-          <#assign canWait = haproxy.kubeMinor == 0 || haproxy.kubeMinor gte 30>
+          <#assign canWait = release.kubeMinor == 0 || release.kubeMinor gte 30>
           <#assign hooks = canWait?then({"preStop": {"sleep": {"seconds": number("3")}}}, {})>
           <#list given.lifecycle?keys as key>
             <#if key != "preStop" && given.lifecycle[key]??>

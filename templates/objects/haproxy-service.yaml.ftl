@@ -38,9 +38,9 @@ spec:
   <#if service.trafficDistribution == "ifSupported"
       || service.trafficDistribution == "auto" && values.haproxy.kind == "DaemonSet" && values.serviceMesh != "linkerd">
   <#-- An API server before 1.34 refuses the Service with this value. -->
-  <#if haproxy.kubeMinor gte 34>
+  <#if release.kubeMinor gte 34>
   trafficDistribution: PreferSameNode
-  <#elseif haproxy.kubeMinor == 0>
+  <#elseif release.kubeMinor == 0>
   # The version of the cluster is not known. For Kubernetes 1.34 or newer, set haproxy.service.trafficDistribution=PreferSameNode.
   </#if>
   <#elseif service.trafficDistribution != "none" && service.trafficDistribution != "auto">

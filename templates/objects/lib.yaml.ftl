@@ -290,10 +290,10 @@ metadata:
           </#if>
 </#macro>
 
-<#-- What the values say about every pod of a release. -->
-<#macro podSettings pullSecrets=[] withoutServiceLinks=false>
-      <#if pullSecrets?has_content>
-      imagePullSecrets: [=node(pullSecrets)]
+<#-- What the values say about every pod of a release. For the proxies, "section" is values.haproxy, which may override a key. -->
+<#macro podSettings section=values withoutServiceLinks=false>
+      <#if section.imagePullSecrets?has_content>
+      imagePullSecrets: [=node(section.imagePullSecrets)]
       <#elseif values.global.imagePullSecrets?has_content && values.global.imagePullSecrets?is_sequence>
         <#-- Expressions, and entries without a name, are meant for other charts. -->
         <#assign isFirst = true>

@@ -91,7 +91,7 @@ spec:
       schedulerName: [=values.schedulerName]
       </#if>
       <@lib.placement of=pods/>
-      <@lib.podSettings pullSecrets=values.imagePullSecrets/>
+      <@lib.podSettings/>
       initContainers:
         <#if values.sysctlImage.enabled>
         <#-- Kernel parameters can be set by a privileged root container only, whatever the other containers are. -->

@@ -7,7 +7,7 @@ kind: Pod
 <#-- Indented like the pods of the other objects, whose macros it uses. -->
 spec:
       restartPolicy: Never
-      <@lib.podSettings pullSecrets=values.imagePullSecrets/>
+      <@lib.podSettings/>
       <#if release.pods.nodeSelector?has_content>
       nodeSelector: [=node(release.pods.nodeSelector)]
       </#if>

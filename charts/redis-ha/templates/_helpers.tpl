@@ -4,16 +4,20 @@
   {{- if not .derived }}
     {{- include "redis-ha-2.0.0.values" . }}
     {{- include "redis-ha-2.0.0.check.input" . }}
+    {{- $_ := set . "kept" dict }}
     {{- if .Release.IsUpgrade }}
       {{- $name := print (include "redis-ha.fullname" .) "-server" }}
       {{- $_ := set . "installed" (lookup "apps/v1" "StatefulSet" .Release.Namespace $name) }}
+    {{- end }}
+    {{- if .installed }}
       {{- include "redis-ha-2.0.0.installed.keep" . }}
     {{- end }}
     {{- include "redis-ha-2.0.0.check" (list . "directives" "values") }}
     {{- include "redis-ha-2.0.0.derive" . }}
-    {{- include "redis-ha-2.0.0.installed.noLendingProxy" . }}
+    {{- if .installed }}
+      {{- include "redis-ha-2.0.0.installed.keepProxies" . }}
+    {{- end }}
     {{- include "redis-ha-2.0.0.passwords" . }}
-    {{- include "redis-ha-2.0.0.derive.logins" . }}
     {{- include "redis-ha-2.0.0.check" (list . "release" "halves" "rules") }}
     {{- include "redis-ha-2.0.0.conflicts" . }}
     {{- include "redis-ha-2.0.0.files" . }}

@@ -106,3 +106,9 @@
 {{- define "redis-ha-2.0.0.percentEncoded" }}
   {{- urlquery . | replace "+" "%20" }}
 {{- end }}
+
+{{- define "redis-ha-2.0.0.percentDecoded" }}
+  {{- if not (regexReplaceAll "%[0-9A-Fa-f]{2}" . "" | contains "%") }}
+    {{- (print "#" . | urlParse).fragment }}
+  {{- end }}
+{{- end }}

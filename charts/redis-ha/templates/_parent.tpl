@@ -57,12 +57,11 @@
 {{- end }}
 
 {{- define "redis-ha-2.0.0.address" }}
-  {{- $full := include "redis-ha.fullname" . }}
-  {{- $proxy := .Values.haproxy }}
-  {{- $redis := .Values.redis }}
-  {{- if $proxy.enabled }}
-    {{- dict "host" (print $full "-haproxy") "port" $proxy.servicePort "scheme" (ternary "rediss" "redis" $proxy.tls.enabled) | toJson }}
-  {{- else if eq .Values.replicas 1 }}
-    {{- dict "host" $full "port" (or $redis.port $redis.tlsPort) "scheme" (eq $redis.port 0 | ternary "rediss" "redis") | toJson }}
+  {{- $context := dict "Values" .Values "derived" (dict "names" (dict "full" (include "redis-ha.fullname" .))) }}
+  {{- range list "members" "names" "address" }}
+    {{- $_ := include (print "redis-ha-2.0.0.release-" .) $context }}
+  {{- end }}
+  {{- with $context.derived.address }}
+    {{- toJson . }}
   {{- end }}
 {{- end }}

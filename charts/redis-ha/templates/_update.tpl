@@ -67,13 +67,7 @@
       {{- end }}
     {{- end }}
   {{- end }}
-  {{- range dig "spec" "template" "spec" "containers" list .installed }}
-    {{- if has .name (list "redis" "sentinel") }}
-      {{- range .env }}
-        {{- $_ := set $.change "variables" (append $.change.variables .name) }}
-      {{- end }}
-    {{- end }}
-  {{- end }}
+  {{- $_ := set .change "variables" .found.variables }}
 
   {{- $old := include "redis-ha-2.0.0.installed.values" .installed | fromJson }}
   {{- range $key, $new := include "redis-ha-2.0.0.installed.values" $wanted | fromJson }}
@@ -92,7 +86,7 @@
   {{- end }}
   {{- $selectors := list (dig "spec" "selector" "matchLabels" dict .installed) $wanted.spec.selector.matchLabels }}
   {{- $otherService := ne (dig "spec" "serviceName" "" .installed) $wanted.spec.serviceName }}
-  {{- $_ := set .change "changesSelector" (or $otherService (ne (include "redis-ha-2.0.0.update.lacks" $selectors) "")) }}
+  {{- $_ = set .change "changesSelector" (or $otherService (ne (include "redis-ha-2.0.0.update.lacks" $selectors) "")) }}
 
   {{- $oldPods := dict }}
   {{- $newPods := dict }}

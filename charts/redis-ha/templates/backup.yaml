@@ -70,7 +70,7 @@ spec:
       restartPolicy: Never
       serviceAccountName: {{ .derived.names.serviceAccount | quote }}
       automountServiceAccountToken: false
-      {{- include "redis-ha-2.0.0.lib.podSettings" (dict "pullSecrets" (.Values.imagePullSecrets | default list) "withoutServiceLinks" true "Values" .Values) }}
+      {{- include "redis-ha-2.0.0.lib.podSettings" (dict "section" .Values "withoutServiceLinks" true "Values" .Values) }}
       terminationGracePeriodSeconds: 1
       securityContext: {{- include "redis-ha-2.0.0.yaml" $pods.securityContext | nindent 8 }}
       {{- if $pods.nodeSelector }}

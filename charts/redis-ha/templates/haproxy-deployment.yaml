@@ -54,7 +54,7 @@ spec:
       securityContext: {{- include "redis-ha-2.0.0.yaml" $pods.securityContext | nindent 8 }}
       {{- $onNoNode := and (eq .Values.replicas 0) (eq $given.kind "DaemonSet") }}
       {{- include "redis-ha-2.0.0.lib.placement" (dict "of" (ternary (dict "nodeSelector" (dict "redisha.dev/stopped" "true")) $pods $onNoNode)) }}
-      {{- include "redis-ha-2.0.0.lib.podSettings" (dict "pullSecrets" ($given.imagePullSecrets | default list) "withoutServiceLinks" false "Values" .Values) }}
+      {{- include "redis-ha-2.0.0.lib.podSettings" (dict "section" $given "withoutServiceLinks" false "Values" .Values) }}
       initContainers:
         - name: config-init
           {{- include "redis-ha-2.0.0.lib.image" (dict
@@ -144,7 +144,7 @@ spec:
               (eq (join " "
                 (ternary list (($given.lifecycle).preStop).exec.command (kindIs "invalid" (($given.lifecycle).preStop).exec.command)))
                 (printf "/bin/sh -c sleep 3; %v" $softStop)) }}
-          {{- $canWait := or (eq $haproxy.kubeMinor 0) (ge $haproxy.kubeMinor 30) }}
+          {{- $canWait := or (eq .derived.kubeMinor 0) (ge .derived.kubeMinor 30) }}
           {{- $hooks := ternary (dict "preStop" (dict "sleep" (dict "seconds" ("3" | toString | atoi)))) dict $canWait }}
           {{- range $key := keys $given.lifecycle }}
             {{- if and (ne $key "preStop") (not (kindIs "invalid" (index (default dict $given.lifecycle) $key))) }}

@@ -40,9 +40,9 @@ spec:
   {{- if or
       (eq $service.trafficDistribution "ifSupported")
       (and (eq $service.trafficDistribution "auto") (eq .Values.haproxy.kind "DaemonSet") (ne .Values.serviceMesh "linkerd")) }}
-  {{- if ge $haproxy.kubeMinor 34 }}
+  {{- if ge .derived.kubeMinor 34 }}
   trafficDistribution: PreferSameNode
-  {{- else if eq $haproxy.kubeMinor 0 }}
+  {{- else if eq .derived.kubeMinor 0 }}
   # The version of the cluster is not known. For Kubernetes 1.34 or newer, set haproxy.service.trafficDistribution=PreferSameNode.
   {{- end }}
   {{- else if and (ne $service.trafficDistribution "none") (ne $service.trafficDistribution "auto") }}

@@ -56,10 +56,7 @@ spec:
       schedulerName: {{ .Values.schedulerName | quote }}
       {{- end }}
       {{- include "redis-ha-2.0.0.lib.placement.in.statefulset" (dict "of" $pods) }}
-      {{- include "redis-ha-2.0.0.lib.podSettings" (dict
-          "pullSecrets" (.Values.imagePullSecrets | default list)
-          "withoutServiceLinks" false
-          "Values" .Values) }}
+      {{- include "redis-ha-2.0.0.lib.podSettings" (dict "section" .Values "withoutServiceLinks" false "Values" .Values) }}
       initContainers:
         {{- if .Values.sysctlImage.enabled }}
         - name: init-sysctl

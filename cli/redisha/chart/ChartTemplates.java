@@ -12,6 +12,7 @@ import redisha.chart.translate.LineBreaks;
 import redisha.chart.translate.Translator;
 import redisha.check.Change;
 import redisha.check.Facts;
+import redisha.check.Found;
 import redisha.check.Input;
 import redisha.model.Project;
 import redisha.model.Release;
@@ -27,7 +28,7 @@ import redisha.yaml.JsonWriter;
 
 /** The templates and scripts of a chart. They do not depend on its values. */
 final class ChartTemplates {
-    /** Written for Helm, in {@code templates/chart/}: they do what the packages values and model do in Java. */
+    /** Written for Helm, in {@code templates/chart/}: they read the values and look into the cluster. */
     private static final List<String> HELPERS = List.of(
             "helpers",
             "library",
@@ -35,9 +36,8 @@ final class ChartTemplates {
             "values",
             "short",
             "typos",
+            "questions",
             "release",
-            "servers",
-            "pods",
             "checks",
             "installed",
             "passwords",
@@ -74,6 +74,8 @@ final class ChartTemplates {
             Map.entry("ignored", List.class),
             Map.entry("warnings", List.class),
             Map.entry("checkStage", String.class),
+            Map.entry("keepStage", String.class),
+            Map.entry("found", Found.class),
             Map.entry("change", Change.class),
             Map.entry("input", Input.class),
             Map.entry("facts", Facts.class));
@@ -92,8 +94,10 @@ final class ChartTemplates {
         files.put("templates/tests/service.yaml", translator.translate("objects/test-service.yaml.ftl", PREPARE));
         files.put("templates/NOTES.txt", translator.translate("chart/NOTES.txt.ftl", PREPARE));
         mounted().filter(path -> !ConfigFiles.isScript(path)).forEach(path -> translator.define(path + ".ftl"));
+        translator.define("release/index.ftl");
         translator.define("checks/index.ftl");
         translator.define("checks/update.ftl");
+        translator.define("update/keep.ftl");
         translator.definitions().forEach((name, text) -> files.put("templates/parts/_" + name + ".tpl", text));
         files.put(
                 "templates/values/check.yaml",

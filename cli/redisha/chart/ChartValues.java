@@ -13,7 +13,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.check.Facts;
-import redisha.model.Logins;
 import redisha.values.Key;
 import redisha.values.MergedValues;
 import redisha.values.Profile;
@@ -253,7 +252,7 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
 
     /** In values.yaml it would count as written out. */
     private boolean isEmptyLogin(String path) {
-        return path.endsWith("auth") && Logins.isLeftEmpty(values, path);
+        return path.endsWith("auth") && values.isLeftEmpty(path);
     }
 
     /** @param value the default of the key in this chart, or null */

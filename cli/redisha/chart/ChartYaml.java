@@ -11,6 +11,7 @@ import redisha.manifest.Manifest;
 import redisha.model.Project;
 import redisha.model.Release;
 import redisha.model.Target;
+import redisha.render.Derivation;
 import redisha.render.Renderer;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlWriter;
@@ -115,7 +116,7 @@ final class ChartYaml {
         /** Each image once, by the name of the first container that runs it. */
         static Map<String, String> of(ChartRequest request) {
             Target anywhere = new Target("redis-ha", "default", request.kubeVersion(), Set.of());
-            Release release = Release.read(anywhere, request.values(), new ArrayList<>());
+            Release release = Derivation.release(anywhere, request.values(), new ArrayList<>());
             Map<String, String> images = new LinkedHashMap<>();
             List<Manifest> manifests = new Renderer().render(release, false);
             for (String containers : CONTAINERS) {

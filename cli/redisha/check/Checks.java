@@ -1,7 +1,5 @@
 package redisha.check;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,12 +13,12 @@ import redisha.finding.Severity;
 import redisha.finding.UserError;
 import redisha.model.Release;
 import redisha.model.Target;
+import redisha.render.Derivation;
 import redisha.render.Templates;
 import redisha.values.Key;
 import redisha.values.MergedValues;
 import redisha.values.ShortKey;
 import redisha.values.ValuesSchema;
-import redisha.yaml.JsonReader;
 import redisha.yaml.Placeholder;
 import redisha.yaml.Tree;
 
@@ -59,10 +57,10 @@ public final class Checks {
      */
     public static Release release(Target target, MergedValues values, List<Finding> warnings) {
         List<Finding> findings = new ArrayList<>();
-        Release release = Release.read(target, values, findings);
+        Release release = Derivation.release(target, values, findings);
         Checks checks = new Checks(values, new Facts(ValuesSchema.load()));
         checks.read();
-        checks.model.put("release", release);
+        checks.model.put("release", release.derived());
         checks.places.put("release name", Position.of("release name " + target.release()));
         findings.addAll(checks.run("release"));
         findings.sort(null);
@@ -125,13 +123,8 @@ public final class Checks {
 
     private List<Finding> run(String stage) {
         model.put("checkStage", stage);
-        String json = "[[]" + Templates.render("checks/index", model) + "]";
-        List<?> written =
-                (List<?>) JsonReader.read("checks", json.getBytes(UTF_8)).plain();
-        return written.stream()
-                .skip(1)
+        return Templates.rows("checks/index", model).stream()
                 .distinct()
-                .map(fields -> (List<?>) fields)
                 .filter(fields -> !isIgnored((String) fields.get(0)))
                 .map(this::finding)
                 .toList();

@@ -7,7 +7,6 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import redisha.finding.Position;
 import redisha.finding.Secret;
-import redisha.model.Logins;
 import redisha.values.MergedValues;
 import redisha.values.VitalKeys;
 import redisha.values.expression.Expression;
@@ -74,7 +73,7 @@ public record Input(
     private static boolean isEmptied(MergedValues values, String path) {
         MergedValues given = new MergedValues(values.withRemovals(), values.withRemovals(), List.of());
         Tree value = given.at(path);
-        return Logins.isLeftEmpty(values, path)
+        return values.isLeftEmpty(path)
                 || value != null
                         && !value.where().isBuiltIn()
                         && !given.truthy(path)

@@ -1,2 +1,2 @@
-/** What a release is: immutable facts made from checked values, with every default resolved and every contradiction refused. */
+/** What a release is: the records that describe what {@code templates/release/} derives from the values, and where the release goes. */
 package redisha.model;

@@ -248,7 +248,7 @@ final class Obstacles {
                     "If clients use only the default user, give --force.");
         }
         List<String> missing = users.orElse(List.of()).stream()
-                .filter(user -> !user.equals("default") && !release.hasUser(user))
+                .filter(user -> !user.equals("default") && !hasUser(release, user))
                 .filter(user ->
                         conf.named("user").noneMatch(line -> line.argument(0).equals(user)))
                 .toList();
@@ -348,5 +348,10 @@ final class Obstacles {
             // Pods that find no node cost no data.
             dialog.warn("Not checked whether the new pods fit: " + unknown.getMessage() + ".");
         }
+    }
+
+    private static boolean hasUser(Release release, String name) {
+        return ((Map<?, ?>) release.values().get("acl")).get("users") instanceof List<?> users
+                && users.stream().anyMatch(user -> name.equals(((Map<?, ?>) user).get("name")));
     }
 }

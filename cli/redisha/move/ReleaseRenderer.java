@@ -59,7 +59,7 @@ public interface ReleaseRenderer {
             RedisAccess access = Credentials.of(
                     client, new LivePod(members(), new PodSpec(members().at("spec", "template", "spec"))));
             Password password = release.redis().password();
-            return password == null || !password.isLiteral() ? access : access.withPassword(password.literal());
+            return password == null || password.literal() == null ? access : access.withPassword(password.literal());
         }
     }
 }

@@ -1,6 +1,6 @@
 package redisha.render;
 
-import static redisha.model.Password.sha256;
+import static redisha.render.Functions.sha256;
 
 import java.util.ArrayList;
 import java.util.List;

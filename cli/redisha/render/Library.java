@@ -4,6 +4,7 @@ import freemarker.template.TemplateMethodModelEx;
 import freemarker.template.TemplateModel;
 import freemarker.template.TemplateModelException;
 import freemarker.template.utility.DeepUnwrap;
+import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -21,7 +22,14 @@ import redisha.redis.RedisConf;
  */
 public record Library(String name) implements TemplateMethodModelEx {
     public static final List<String> NAMES = List.of(
-            "thousandths", "redisBytes", "micros", "versionNumber", "directive", "cronFields", "percentEncoded");
+            "thousandths",
+            "redisBytes",
+            "micros",
+            "versionNumber",
+            "directive",
+            "cronFields",
+            "percentEncoded",
+            "percentDecoded");
 
     @Override
     @SuppressWarnings("rawtypes")
@@ -43,6 +51,7 @@ public record Library(String name) implements TemplateMethodModelEx {
                         .orElse("");
             case "cronFields" -> new Schedule(text).fields();
             case "percentEncoded" -> percentEncoded(text);
+            case "percentDecoded" -> percentDecoded(text);
             default -> throw new IllegalStateException("the library has no function " + name);
         };
     }
@@ -62,6 +71,14 @@ public record Library(String name) implements TemplateMethodModelEx {
                 .replace("+", "%20")
                 .replace("*", "%2A")
                 .replace("%7E", "~");
+    }
+
+    private static String percentDecoded(String text) {
+        try {
+            return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException otherForm) {
+            return "";
+        }
     }
 
     /** 702 for 7.2 and 7.2.4, and 700 for 7. */

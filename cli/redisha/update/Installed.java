@@ -10,7 +10,6 @@ import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
 import redisha.manifest.PodTemplate;
 import redisha.manifest.Selector;
-import redisha.model.Logins;
 import redisha.model.Password;
 
 /**
@@ -103,7 +102,7 @@ public record Installed(String source, Manifests manifests) {
                         .orElse(Map.of()),
                 Stream.of("auth", "redis.config.maxmemory-policy")
                         .filter(key -> wanted.values().place(key).isPresent()
-                                && !Logins.isLeftEmpty(wanted.values().merged(), key))
+                                && !wanted.values().merged().isLeftEmpty(key))
                         .toList(),
                 false);
     }

@@ -1,24 +1,25 @@
 package redisha.update;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import redisha.check.Found;
 import redisha.finding.UserError;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.Selector;
-import redisha.model.Password;
-import redisha.model.Release;
 import redisha.model.Target;
+import redisha.render.Derivation;
+import redisha.render.Templates;
 import redisha.values.GivenValues;
 import redisha.values.SetOption;
 import redisha.values.VitalKeys;
 import redisha.yaml.JsonWriter;
 
 /**
- * Replaces defaults with what an installed release must keep. {@code _installed.tpl} does the same for the chart.
+ * Replaces defaults with what an installed release must keep. {@code templates/update/keep.ftl} decides, as it does for the chart.
  *
  * @param notes gets a line for each replaced value
  */
@@ -42,27 +43,60 @@ public record KeptValues(Installed installed, Function<GivenValues, Wanted> rend
                         "Give the name and namespace of the installed release, or leave out --from.");
             }
             notes.accept("redisha: " + installed.lacking(wanted) + ", so only the selector of HAProxy can be kept.");
-        } else if (isOpenAndAdopted(set.get(), wanted, given)) {
-            notes.accept("redisha: keeping auth=false, since the clients of StatefulSet "
-                    + set.get().name() + " have no password. Add it to your values.");
-            return of(given.with(SetOption.TYPED, "auth=false"));
-        } else if (hasAdoptedSentinels(set.get(), wanted, given)) {
-            notes.accept("redisha: keeping sentinel.openToChanges=true, since scripts may change the Sentinels of"
-                    + " StatefulSet " + set.get().name() + " without a login. Add it to your values.");
-            return of(given.with(SetOption.TYPED, "sentinel.openToChanges=true"));
-        } else if (proxies.isEmpty() && addsLendingProxy(target, wanted, given)) {
-            notes.accept("redisha: keeping haproxy.enabled=false, since HAProxy would show its own certificate for"
-                    + " clients that have none. Add it to your values.");
-            return of(given.with(SetOption.TYPED, "haproxy.enabled=false"));
-        } else if (proxies.isEmpty() && given.merged().flag("haproxy.enabled")) {
+        }
+        Found found = found(wanted, set, proxies);
+        for (String stage : set.isPresent() ? List.of("logins", "proxy") : List.<String>of()) {
+            Optional<GivenValues> kept = keep(stage, found, wanted, given);
+            if (kept.isPresent()) {
+                return of(kept.get());
+            }
+        }
+        if (set.isPresent() && proxies.isEmpty() && given.merged().flag("haproxy.enabled")) {
             notes.accept("redisha: " + installed.source()
                     + ": there is no Deployment or DaemonSet of HAProxy, so it is rendered as a new one.");
         }
-        GivenValues routed = withRouting(target, wanted, given);
-        GivenValues kept = proxies.map(each -> withSelector(each, withPlaceForProxy(each, wanted, routed)))
-                .orElse(routed);
-        return set.map(each -> withSentinelIds(each, target, KeptFields.keep(each, wanted.members(), kept, notes)))
-                .orElse(kept);
+        GivenValues kept = withRouting(target, wanted, given);
+        if (proxies.isPresent()) {
+            kept = withSelector(
+                    proxies.get(), keep("rollout", found, wanted, kept).orElse(kept));
+        }
+        if (set.isPresent()) {
+            kept = KeptFields.keep(set.get(), wanted.members(), kept, notes);
+            kept = keep("ids", found, wanted, kept).orElse(kept);
+        }
+        return kept;
+    }
+
+    /** The values with what this stage of the template keeps; empty if it keeps nothing. No stage keeps two values at once. */
+    private Optional<GivenValues> keep(String stage, Found found, Wanted wanted, GivenValues given) {
+        Map<String, Object> model = Derivation.model(wanted.target(), given.merged());
+        model.put("release", wanted.release().derived());
+        model.put("found", found);
+        model.put("keepStage", stage);
+        for (List<?> kept : Templates.rows("update/keep", model)) {
+            if (given.place((String) kept.get(0)).isEmpty()) {
+                notes.accept((String) kept.get(2));
+                return Optional.of(given.with(SetOption.TYPED, kept.get(0) + "=" + kept.get(1)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Found found(Wanted wanted, Optional<Manifest> set, Optional<Manifest> proxies) {
+        Optional<Manifest> service = installed
+                .manifests()
+                .find(
+                        "Service",
+                        wanted.target().namespace(),
+                        wanted.release().names().haproxy());
+        return new Found(
+                false,
+                wanted.members().name(),
+                set.filter(KeptValues::isOfAnotherChart).isPresent(),
+                set.map(Installed::variablesOfServers).orElse(List.of()),
+                set.map(each -> JsonWriter.compact(each.tree().plain())).orElse(""),
+                proxies.isPresent() || service.isPresent(),
+                proxies.map(KeptValues::keptApartBy).orElse(List.of()));
     }
 
     /** Values that ask for half a protection cannot be rendered, so this is decided before the name of the StatefulSet is known. */
@@ -71,57 +105,8 @@ public record KeptValues(Installed installed, Function<GivenValues, Wanted> rend
         return !sets.isEmpty() && sets.stream().allMatch(KeptValues::isOfAnotherChart);
     }
 
-    /** Whether another chart has installed the release without a password, and the values say nothing about one. */
-    private static boolean isOpenAndAdopted(Manifest set, Wanted rendered, GivenValues given) {
-        Password password = rendered.release().redis().password();
-        return isOfAnotherChart(set)
-                && !Installed.hasPassword(set)
-                && given.place("auth").isEmpty()
-                && password != null
-                && password.awaited();
-    }
-
-    /** Whether another chart has installed Redis with a password and Sentinel without one, and the values would limit Sentinel. */
-    private static boolean hasAdoptedSentinels(Manifest set, Wanted rendered, GivenValues given) {
-        return isOfAnotherChart(set)
-                && Installed.hasPassword(set)
-                && !Installed.variablesOfServers(set).contains("SENTINELAUTH")
-                && !rendered.release().sentinel().hasPassword()
-                && given.place("sentinel.openToChanges").isEmpty()
-                && !given.merged().flag("sentinel.openToChanges");
-    }
-
     private static boolean isOfAnotherChart(Manifest set) {
         return !set.at("metadata", "labels", "heritage").textOrEmpty().equals("redisha");
-    }
-
-    /** Whether HAProxy is on only by default, and would let in clients without the certificate that Redis demands. */
-    private boolean addsLendingProxy(Target target, Wanted rendered, GivenValues given) {
-        Release release = rendered.release();
-        return release.hasHaproxy()
-                && given.place("haproxy.enabled").isEmpty()
-                && release.redis().ports().dialledWithTls()
-                && release.redis().authClients()
-                && !given.merged().text("redis.authClients").equals("optional")
-                && release.haproxy().clientCa().isEmpty()
-                && installed
-                        .manifests()
-                        .find("Service", target.namespace(), release.names().haproxy())
-                        .isEmpty();
-    }
-
-    /** A required anti-affinity of the installed proxy keeps the new one away, even if the new one has none. */
-    private GivenValues withPlaceForProxy(Manifest old, Wanted wanted, GivenValues given) {
-        String surge = "haproxy.deploymentStrategy.rollingUpdate.maxSurge";
-        Manifest next = wanted.proxies().orElseThrow();
-        boolean startsFirstByDefault = given.merged().text(surge).equals("0")
-                && next.at("spec", "strategy", "rollingUpdate", "maxSurge").integerOr(0) == 1;
-        if (!startsFirstByDefault || keptApartBy(next).containsAll(keptApartBy(old))) {
-            return given;
-        }
-        notes.accept("redisha: this update stops the installed proxy first, since its anti-affinity could leave the new"
-                + " one without a node. Clients cannot connect until the new one is ready.");
-        return given.with(SetOption.TYPED, surge + "=0");
     }
 
     private static List<String> keptApartBy(Manifest workload) {
@@ -132,23 +117,6 @@ public record KeptValues(Installed installed, Function<GivenValues, Wanted> rend
                 .stream()
                 .map(term -> term.at("topologyKey").textOrEmpty())
                 .toList();
-    }
-
-    private GivenValues withSentinelIds(Manifest set, Target target, GivenValues given) {
-        String key = "sentinel.namespacedIds";
-        String setting = key + "=" + !given.merged().flag(key);
-        GivenValues other = given.with(SetOption.TYPED, setting);
-        String id = Release.read(target, other.merged(), new ArrayList<>())
-                .sentinel()
-                .ids()
-                .get(0);
-        if (given.place(key).isPresent()
-                || !JsonWriter.compact(set.tree().plain()).contains(id)) {
-            return given;
-        }
-        notes.accept("redisha: keeping " + setting + " of StatefulSet " + set.name()
-                + ", since the Sentinels know each other by their ids. Add it to your values.");
-        return other;
     }
 
     /** Warns of proxies of the other kind, which kubectl apply leaves running. */

@@ -1,7 +1,5 @@
 package redisha.update;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +14,6 @@ import redisha.model.Release;
 import redisha.move.AdoptedSettings;
 import redisha.render.Templates;
 import redisha.validate.Validation;
-import redisha.yaml.JsonReader;
 
 /**
  * Judges an update by {@code templates/checks/update.ftl}, as the chart does. A refusal is thrown as a {@link UserError}.
@@ -99,15 +96,11 @@ public record Update(Installed installed, Wanted wanted, Consumer<String> notes)
     private List<Refusal> refusals() {
         Map<String, Object> model = Map.of(
                 "values", wanted.values().merged().root().plain(),
-                "release", wanted.release(),
+                "release", wanted.release().derived(),
                 "files", wanted.filesIn(wanted.manifests()),
                 "change", installed.change(wanted));
-        String json = "[[]" + Templates.render("checks/update", model) + "]";
-        List<?> written =
-                (List<?>) JsonReader.read("refusals", json.getBytes(UTF_8)).plain();
-        return written.stream()
-                .skip(1)
-                .map(each -> ((List<?>) each).toArray(new String[0]))
+        return Templates.rows("checks/update", model).stream()
+                .map(each -> each.toArray(new String[0]))
                 .map(texts -> new Refusal(texts[0], texts[1], texts[2], texts[3]))
                 .toList();
     }

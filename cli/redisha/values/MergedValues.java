@@ -182,6 +182,13 @@ public record MergedValues(Tree.Mapping root, Tree.Mapping withRemovals, List<Fi
         return scalar.value() instanceof Number ? written(scalar).replaceFirst("\\.0+$", "") : written(scalar);
     }
 
+    /** Whether a switch is off only because the user left it empty, which is no decision. */
+    public boolean isLeftEmpty(String path) {
+        return warnings.stream()
+                .anyMatch(warning -> warning.rule().equals("values/null")
+                        && warning.subject().equals(path));
+    }
+
     /** The reason in {@code ignoreChecks} for the check or rule with this id; empty when it is not ignored. */
     public String reasonToIgnore(String id) {
         return plain(KeyPath.child("ignoreChecks", id)) instanceof String reason ? reason.strip() : "";

@@ -223,8 +223,8 @@ metadata:
 {{- end }}
 
 {{- define "redis-ha-2.0.0.lib.podSettings" }}
-      {{- if .pullSecrets }}
-      imagePullSecrets: {{- include "redis-ha-2.0.0.yaml" .pullSecrets | nindent 8 }}
+      {{- if .section.imagePullSecrets }}
+      imagePullSecrets: {{- include "redis-ha-2.0.0.yaml" .section.imagePullSecrets | nindent 8 }}
       {{- else if and .Values.global.imagePullSecrets (kindIs "slice" .Values.global.imagePullSecrets) }}
         {{- $isFirst := true }}
         {{- range $secret := .Values.global.imagePullSecrets }}

@@ -15,10 +15,7 @@ kind: Pod
     "namespace" .derived.names.namespace) }}
 spec:
       restartPolicy: Never
-      {{- include "redis-ha-2.0.0.lib.podSettings" (dict
-          "pullSecrets" (.Values.imagePullSecrets | default list)
-          "withoutServiceLinks" false
-          "Values" .Values) }}
+      {{- include "redis-ha-2.0.0.lib.podSettings" (dict "section" .Values "withoutServiceLinks" false "Values" .Values) }}
       {{- if .derived.pods.nodeSelector }}
       nodeSelector: {{- include "redis-ha-2.0.0.yaml" .derived.pods.nodeSelector | nindent 8 }}
       {{- end }}

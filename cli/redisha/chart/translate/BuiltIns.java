@@ -26,12 +26,14 @@ record BuiltIns(Expressions expressions) {
             function("last", "last", Shape.of(Kind.UNKNOWN)),
             function("length", "len", NUMBER),
             function("lower_case", "lower", TEXT),
+            function("remove_beginning", "trimPrefix", TEXT),
             function("remove_ending", "trimSuffix", TEXT),
             function("replace", "replace", TEXT),
             function("seq_contains", "has", BOOLEAN),
             function("size", "len", NUMBER),
             function("split", "splitList", TEXTS),
             function("starts_with", "hasPrefix", BOOLEAN),
+            function("substring", "substr", TEXT),
             function("trim", "trim", TEXT),
             function("upper_case", "upper", TEXT));
 

@@ -1,8 +1,10 @@
 package redisha.chart.translate;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import redisha.chart.translate.Shape.Kind;
+import redisha.render.Syntax;
 import redisha.yaml.JsonWriter;
 
 /**
@@ -11,6 +13,10 @@ import redisha.yaml.JsonWriter;
  * @param compound whether it needs parentheses as an argument
  */
 record Code(String text, boolean compound, Shape shape) {
+    /** What turns the text of a named template into a value again. */
+    private static final Map<Kind, String> READERS =
+            Map.of(Kind.NUMBER, "atoi", Kind.BOOLEAN, "eq \"true\"", Kind.MAP, "fromJson", Kind.LIST, "fromJsonArray");
+
     static Code word(String text, Shape shape) {
         return new Code(text, false, shape);
     }
@@ -49,9 +55,18 @@ record Code(String text, boolean compound, Shape shape) {
         return new Code(text + " | " + function, true, Shape.of(result));
     }
 
+    /** The value that this call of a named template has printed. */
+    Code read(Shape result) {
+        String reader = READERS.get(result.kind());
+        return (reader == null ? this : pipe(Kind.RAW, reader)).as(result);
+    }
+
     /** Behind parentheses, a member of nothing is nothing instead of an error. */
-    Code member(String name) {
+    Code member(Syntax place, String name) {
         Shape member = shape.below().apply(name);
+        if (member == null) {
+            throw new Untranslatable(place, "'" + name + "', which the record lacks,");
+        }
         if (!name.matches("[A-Za-z_]\\w*")) {
             return call(member, "index", List.of(orEmptyMap(), string(name)));
         }

@@ -165,7 +165,32 @@ final class Directives {
         call(node, new Macro(other, "", Map.of(), other.body()), new LinkedHashMap<>());
     }
 
+    /** {@code <@derive/>} and {@code <@put/>}, whose arguments have names. */
+    private void set(Syntax node) {
+        Map<String, Code> given = new LinkedHashMap<>();
+        for (int i = 1; i < node.parts().size(); i += 2) {
+            given.put(node.part(i).text(), expressions.of(node.part(i + 1)).value());
+        }
+        Code target = given.containsKey("into") ? given.remove("into") : expressions.variable(node, "release");
+        if (node.part(0).text().equals("put")) {
+            set(node, target, given.get("key"), given.get("value"));
+        } else {
+            given.forEach((name, value) -> {
+                target.member(node, name);
+                set(node, target, Code.string(name), value);
+            });
+        }
+    }
+
+    private void set(Syntax node, Code map, Code key, Code value) {
+        out.directive("$_ := " + Code.call(Kind.MAP, "set", map, key, value).text(), node.column());
+    }
+
     private void call(Syntax node) {
+        if (node.part(0).text().matches("derive|put")) {
+            set(node);
+            return;
+        }
         Macro macro = scope.source().macro(node.part(0));
         if (macro == null || !node.body().isEmpty()) {
             throw new Untranslatable(node, "this call");

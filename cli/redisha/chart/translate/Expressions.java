@@ -19,10 +19,6 @@ record Expressions(Translator translator, Scope scope) {
             ">=", "ge");
     private static final Map<String, String> ARITHMETIC = Map.of("-", "sub", "*", "mul", "%", "mod");
 
-    /** What turns the text of a named template into a value again. */
-    private static final Map<Kind, String> READERS =
-            Map.of(Kind.NUMBER, "atoi", Kind.BOOLEAN, "eq \"true\"", Kind.MAP, "fromJson", Kind.LIST, "fromJsonArray");
-
     Code of(Syntax node) {
         return switch (node.type()) {
             case "Identifier" -> variable(node, node.text());
@@ -33,7 +29,7 @@ record Expressions(Translator translator, Scope scope) {
             case "HashLiteral" -> map(all(node.parts()));
             case "ParentheticalExpression" -> of(node.part(0));
             case "Dot", "DotBeforeMethodCall" ->
-                container(node.part(0)).member(node.part(1).text());
+                container(node.part(0)).member(node, node.part(1).text());
             case "DynamicKeyName" -> item(container(node.part(0)), node.part(1));
             case "MethodCall" -> call(node);
             case "BuiltIn" -> new BuiltIns(this).value(node);
@@ -70,12 +66,21 @@ record Expressions(Translator translator, Scope scope) {
             case "ExistsExpression" -> of(node.part(0)).isMissing().not();
             case "DefaultToExpression" ->
                 of(node.part(0)).orElse(node.part(1).is("None") ? Code.string("") : of(node.part(1)));
+            case "Range" -> range(node);
             case "AndExpression" -> logic("and", operands(node));
             case "OrExpression" -> logic("or", operands(node));
             case "AddConcatExpression" -> sum(node, operands(node));
             case "ComparisonExpression" -> binary(node, COMPARISONS, Kind.BOOLEAN);
             default -> binary(node, ARITHMETIC, Kind.NUMBER);
         };
+    }
+
+    private Code range(Syntax node) {
+        if (!node.text().equals("..<") || !node.part(0).text().equals("0")) {
+            throw new Untranslatable(node, "'" + node.text() + "'");
+        }
+        Code count = Code.call(Kind.NUMBER, "int", of(node.part(1)));
+        return Code.call(Shape.of(Kind.LIST, Shape.of(Kind.NUMBER)), "until", List.of(count));
     }
 
     private Code binary(Syntax node, Map<String, String> functions, Kind result) {
@@ -142,7 +147,7 @@ record Expressions(Translator translator, Scope scope) {
         return Code.string(node.text());
     }
 
-    private static Code list(List<Code> items) {
+    static Code list(List<Code> items) {
         return Code.call(Shape.of(Kind.LIST, common(items)), "list", items);
     }
 
@@ -165,7 +170,7 @@ record Expressions(Translator translator, Scope scope) {
 
     private Code item(Code owner, Syntax key) {
         return key.is("StringLiteral")
-                ? owner.member(key.text())
+                ? owner.member(key, key.text())
                 : Code.call(owner.shape().item(), "index", List.of(owner.orEmptyMap(), of(key)));
     }
 
@@ -179,46 +184,10 @@ record Expressions(Translator translator, Scope scope) {
         if (callee.is("BuiltIn")) {
             return new BuiltIns(this).call(callee, arguments);
         }
-        if (callee.is("Identifier")) {
-            return switch (callee.text()) {
-                case "texts" ->
-                    arguments.get(0).as(Shape.of(Kind.MAP, Shape.of(Kind.TEXT))).orElse(Code.call(Kind.MAP, "dict"));
-                case "sorted" ->
-                    arguments
-                            .get(0)
-                            .pipe(Kind.LIST, "sortAlpha")
-                            .as(arguments.get(0).shape());
-                case "on" -> arguments.get(0).as(Shape.of(Kind.CONDITION));
-                case "text" -> text(arguments.get(0));
-                case "number" -> arguments.get(0).pipe(Kind.TEXT, "toString").pipe(Kind.NUMBER, "atoi");
-                case "closest" -> Code.include("closest", list(arguments)).as(Shape.of(Kind.TEXT));
-                case "thousandths", "redisBytes", "micros", "versionNumber" ->
-                    Code.include(callee.text(), text(arguments.get(0))).pipe(Kind.NUMBER, "atoi");
-                case "percentEncoded" ->
-                    Code.include("percentEncoded", text(arguments.get(0))).as(Shape.of(Kind.TEXT));
-                case "directive" -> Code.include("directive", list(arguments)).as(Shape.of(Kind.TEXT));
-                case "cronFields" ->
-                    Code.include("cronFields", text(arguments.get(0))).pipe(Kind.LIST, "fromJsonArray");
-                case "valueAt" ->
-                    Code.include("valueAt", list(arguments))
-                            .pipe(Kind.LIST, "fromJsonArray")
-                            .pipe(Kind.UNKNOWN, "first");
-                case "base64" -> arguments.get(0).pipe(Kind.TEXT, "b64enc");
-                case "node" -> Code.include("json", arguments.get(0));
-                default -> throw new Untranslatable(node, "the function " + callee.text());
-            };
+        if (!callee.is("Identifier")) {
+            throw new Untranslatable(node, "a method");
         }
-        if (arguments.size() != 1 || !arguments.get(0).is(Kind.NUMBER)) {
-            throw new Untranslatable(node, "a method that takes anything but the index of a member");
-        }
-        return item(of(callee), node.part(1));
-    }
-
-    /** "join" leaves out a missing value, and writes false and 0. */
-    private static Code text(Code value) {
-        return value.is(Kind.TEXT)
-                ? value.orElse(Code.string(""))
-                : list(List.of(value)).pipe(Kind.TEXT, "join \"\"");
+        return new Calls(this).of(callee, arguments);
     }
 
     /**
@@ -248,8 +217,7 @@ record Expressions(Translator translator, Scope scope) {
         definition.directive((isJson ? result.pipe(Kind.RAW, "toJson") : result).text(), 2);
         Code text =
                 Code.include(translator.define(function, definition, scope.source()), scope.argument(own.arguments()));
-        String reader = READERS.get(result.shape().kind());
-        return (reader == null ? text : text.pipe(Kind.RAW, reader)).as(result.shape());
+        return text.read(result.shape());
     }
 
     /** The value of each parameter in a call, by name or by position, with defaults for what is missing. */

@@ -13,7 +13,7 @@ import redisha.values.Key;
  * at run time what {@code +} means and whether a value needs quotes; a Go template has to say it.
  *
  * @param optional whether the values may lack it
- * @param below the shape of a member by its name, or of any item for the empty name
+ * @param below the shape of a member by its name, or of any item for the empty name; null for a member that a record lacks
  */
 record Shape(Kind kind, boolean optional, Function<String, Shape> below) {
     enum Kind {
@@ -74,15 +74,12 @@ record Shape(Kind kind, boolean optional, Function<String, Shape> below) {
         return of(IN_JAVA.getOrDefault(type, Kind.UNKNOWN));
     }
 
-    /** A method that takes the index of a member is a list in the chart. */
     private static Shape member(Class<?> owner, String name) {
         return Arrays.stream(owner.getMethods())
                 .filter(method -> method.getName().equals(name))
                 .findFirst()
-                .map(method -> method.getParameterCount() == 0
-                        ? of(method.getGenericReturnType())
-                        : of(Kind.LIST, of(method.getGenericReturnType())))
-                .orElse(of(Kind.UNKNOWN));
+                .map(method -> of(method.getGenericReturnType()))
+                .orElse(name.isEmpty() ? of(Kind.UNKNOWN) : null);
     }
 
     Shape item() {

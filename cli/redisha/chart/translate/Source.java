@@ -65,9 +65,9 @@ final class Source {
         return body;
     }
 
-    /** The file name without {@code .ftl}, such as {@code haproxy.cfg}; that of a check begins with {@code checks-}. */
+    /** The file name without {@code .ftl}, such as {@code haproxy.cfg}; that of a check begins with {@code checks-}, and so on. */
     String name() {
-        return path.replace("checks/", "checks-").replaceAll(".*/|\\.ftl$", "");
+        return path.replaceFirst("^(checks|release|update)/", "$1-").replaceAll(".*/|\\.ftl$", "");
     }
 
     /** The file name up to its first dot. */

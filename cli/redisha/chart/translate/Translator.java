@@ -34,6 +34,7 @@ public final class Translator {
     public Translator(UnaryOperator<String> reader, Key values, Map<String, Type> variables) {
         this.reader = reader;
         context.put("values", Code.word("", Shape.of(values)));
+        context.put(Calls.CONTEXT, Code.word("", Shape.of(Shape.Kind.MAP)));
         variables.forEach((name, type) -> context.put(name, Code.word("", Shape.of(type))));
     }
 

@@ -16,6 +16,7 @@ import redisha.manifest.Manifest;
 import redisha.model.KubeVersion;
 import redisha.model.Release;
 import redisha.model.Target;
+import redisha.render.Derivation;
 import redisha.render.Renderer;
 import redisha.validate.schema.SchemaCheck;
 import redisha.values.GivenValues;
@@ -83,7 +84,7 @@ record Given(List<String> profiles, List<String> files, String under, List<Strin
         Target target = new Target(release, namespace, KubeVersion.NEWEST, Set.of(apis));
         Map<String, Object> objects = new TreeMap<>();
         List<Finding> errors = new ArrayList<>();
-        Release read = Release.read(target, merged(), errors);
+        Release read = Derivation.release(target, merged(), errors);
         if (!errors.isEmpty()) {
             throw new UserError(errors);
         }

@@ -73,6 +73,9 @@ class LibraryTest {
             percentEncoded | a-b_c.9             | a-b_c.9
             percentEncoded | %40%3A%2F%3F%23%25  | @:/?#%
             percentEncoded | a%20%2B%2A%C3%A4    | a +*ä
+            percentDecoded | @:/?#%              | %40%3a%2F%3F%23%25
+            percentDecoded | a +ä                | a%20+%C3%A4
+            percentDecoded |                     | 100%
             """;
 
     private static final String NAMES =
@@ -137,6 +140,7 @@ class LibraryTest {
                 List.of(random.ints(8, ' ', 256)
                         .mapToObj(point -> Character.toString(point < 127 ? point : point * 100))
                         .collect(Collectors.joining()));
+            case "percentDecoded" -> List.of(several(random, 4, "", "a|+|:|#|%40|%2f|%C3%A4|%25|%|%4|%zz"));
             case "directive" ->
                 List.of(
                         several(random, 6, one(random, "\n|\r\n"), "| |\t|# ", NAMES + OTHER_NAMES, ARGUMENTS),

@@ -33,7 +33,7 @@ abstract class MemberChecks extends ScriptChecks {
     void pods(int replicas, String values) throws IOException {
         release(replicas, values);
         String addresses = members.release().indexes().stream()
-                .map(index -> members.release().names().announce(index) + " " + members.address(index) + "\n")
+                .map(index -> members.release().names().announce().get(index) + " " + members.address(index) + "\n")
                 .collect(Collectors.joining());
         for (int index : members.release().indexes()) {
             write(file(index, "conf/addresses"), addresses);

@@ -75,7 +75,7 @@ final class Members implements AutoCloseable {
         this.shell = shell;
         this.password = password;
         for (int i = 0; i < release.replicas(); i++) {
-            names.put(release.names().announce(i), address(i));
+            names.put(release.names().announce().get(i), address(i));
         }
         names.put(release.names().full(), address(0));
         names.put(release.names().haproxy(), "127.0.0.1");
@@ -87,7 +87,8 @@ final class Members implements AutoCloseable {
             Files.createSymbolicLink(
                     home(i).resolve("tls-certs"),
                     Path.of("src/test/resources/tls").toRealPath());
-            Files.writeString(home(i).resolve("hostname"), release.names().member(i) + "\n");
+            Files.writeString(
+                    home(i).resolve("hostname"), release.names().member().get(i) + "\n");
             Files.writeString(home(i).resolve("resolv.conf"), "search prod.svc.test svc.test test\n");
             tools(i);
             pods.put(i, new Pod(release, password, sentinelPassword));
@@ -183,7 +184,7 @@ final class Members implements AutoCloseable {
     }
 
     void resolveToSecondAddresses() throws IOException {
-        release.indexes().forEach(index -> names.put(release.names().announce(index), secondAddress(index)));
+        release.indexes().forEach(index -> names.put(release.names().announce().get(index), secondAddress(index)));
         publish();
     }
 
@@ -239,7 +240,7 @@ final class Members implements AutoCloseable {
 
     /** A name stops to resolve, for everyone. */
     void forget(int index) throws IOException {
-        names.remove(release.names().announce(index));
+        names.remove(release.names().announce().get(index));
         publish();
     }
 
@@ -643,7 +644,7 @@ final class Members implements AutoCloseable {
         int health = FreePorts.next();
         String conf = Files.readString(data(0).resolve("haproxy.cfg")).replaceAll("(?<=:|-port )8888\\b", "" + health);
         for (int i = 0; i < release.replicas(); i++) {
-            conf = conf.replace(release.names().announceHost(i) + ".test:", address(i) + ":");
+            conf = conf.replace(release.names().announceHost().get(i) + ".test:", address(i) + ":");
         }
         Path file = Files.writeString(data(0).resolve("haproxy-here.cfg"), conf);
         startContainer("haproxy", 0, List.of(Programs.path("haproxy").toString(), "-f", file.toString()));

@@ -49,7 +49,7 @@ final class MembersInCluster implements AutoCloseable {
                 .orElseThrow()
                 .at("spec", "template");
         for (int index : release.indexes()) {
-            String pod = release.names().member(index);
+            String pod = release.names().member().get(index);
             cluster.put(POD.formatted(
                     pod,
                     JsonWriter.compact(template.at("metadata", "labels").tree()),

@@ -111,7 +111,7 @@ class RoleDecisionTest {
 
     /** Sentinel has a member write down a failover a moment after it. */
     private static void awaitRecorded(Members members, int... indexes) {
-        String master = members.release().names().announce(members.masterIndex());
+        String master = members.release().names().announce().get(members.masterIndex());
         for (int index : indexes) {
             // A failover may need a second try, which counts as another epoch.
             Await.seen(master, () -> Members.read(members.data(index).resolve("last-master"))

@@ -139,7 +139,7 @@ class StrangersTest {
 
     /** Until their next round, the others refuse the SLAVEOF of the old Sentinel, whose failover would then wait for its timeout. */
     private static void awaitOpenDoors(Members members) {
-        String old = "conf/peers/" + members.release().names().announce(2);
+        String old = "conf/peers/" + members.release().names().announce().get(2);
         for (int index : List.of(0, 1)) {
             Await.seen("different", () -> Members.read(members.data(index).resolve(old)));
             Await.seen("OK", () -> members.askRedis(index, "ACL", "DRYRUN", "default", "SLAVEOF", "NO", "ONE"));

@@ -8,6 +8,7 @@ import redisha.finding.Finding;
 import redisha.model.KubeVersion;
 import redisha.model.Release;
 import redisha.model.Target;
+import redisha.render.Derivation;
 import redisha.values.Layer;
 import redisha.values.MergedValues;
 import redisha.values.ValuesSchema;
@@ -76,7 +77,7 @@ final class TestValues {
     }
 
     Release release() {
-        return Release.read(TARGET, MergedValues.of(SCHEMA, layers), new ArrayList<>());
+        return Derivation.release(TARGET, MergedValues.of(SCHEMA, layers), new ArrayList<>());
     }
 
     List<Finding> warnings() {

@@ -190,6 +190,6 @@ class ChecksumTest {
             layers.add(new Layer.Values("values.yaml", (Tree.Mapping) file));
         }
         Target target = new Target("cache", "prod", KubeVersion.NEWEST, Set.of());
-        return Release.read(target, MergedValues.of(SCHEMA, layers), new ArrayList<>());
+        return Derivation.release(target, MergedValues.of(SCHEMA, layers), new ArrayList<>());
     }
 }

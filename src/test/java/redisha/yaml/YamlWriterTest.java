@@ -341,8 +341,8 @@ class YamlWriterTest {
     void whatYamlCannotHoldIsRefused() {
         List<Object> endless = new ArrayList<>();
         endless.add(endless);
-        for (Object value : Arrays.asList(
-                Double.NaN, Double.POSITIVE_INFINITY, 'c', new Object(), endless, Map.of(1, 2))) {
+        for (Object value :
+                Arrays.asList(Double.NaN, Double.POSITIVE_INFINITY, 'c', new Object(), endless, Map.of(1, 2))) {
             assertThatThrownBy(() -> YamlWriter.write(List.of(value)))
                     .as("%s", value.getClass())
                     .isInstanceOf(IllegalArgumentException.class);

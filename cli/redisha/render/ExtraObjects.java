@@ -1,8 +1,9 @@
-package redisha.model;
+package redisha.render;
 
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import redisha.model.Release;
 import redisha.values.MergedValues;
 import redisha.values.ValuesSchema;
 import redisha.values.expression.Expression;
