@@ -1,6 +1,6 @@
 {{/*
-Every template begins with this. Once per chart, it completes .Values (_values.tpl) and adds .derived (_release.tpl) and the
-files of the ConfigMaps (_files.tpl) to the context. An upgrade also gets the StatefulSet that is .installed, keeps what must not change, and
+Every template begins with this. Once per chart, it completes .Values (_values.tpl) and adds .derived and the
+files of the ConfigMaps (_release.tpl) to the context. An upgrade also gets the StatefulSet that is .installed, keeps what must not change, and
 compares the values with it.
 */}}
 {{- define "redisha.prepare" }}

@@ -1,6 +1,6 @@
 {{/*
-What the translated templates ask of Helm. redisha's class render.Questions gives the same answers. Each takes .chartContext, and the
-path of a key or the version of an API.
+What the translated templates ask of Helm. redisha's classes render.Questions and render.ConfigFiles give the same answers. Each takes
+.chartContext first. Most then take the path of a key.
 */}}
 
 {{/* The text of a key, with its expressions evaluated. */}}
@@ -60,6 +60,18 @@ path of a key or the version of an API.
 
 {{- define "redisha.clusterOffers" }}
   {{- (first .).Capabilities.APIVersions.Has (last .) }}
+{{- end }}
+
+{{/* Takes paths of files, and the source of a restore. Prints scripts as they are, and the others from their templates. */}}
+{{- define "redisha.textOf" }}
+  {{- $context := set (first .) "source" (last .) }}
+  {{- range index . 1 }}
+    {{- if hasPrefix "scripts/" . }}
+      {{- $context.Files.Get (print "files/" .) }}
+    {{- else }}
+      {{- include (print "redisha." (base .)) $context | trimPrefix "\n" }}
+    {{- end }}
+  {{- end }}
 {{- end }}
 
 {{/* Replaces .value with what it has at .path, such as a.b[0].c, and sets .exists. */}}

@@ -20,6 +20,18 @@
   {{- $_ = set . "chartContext" (pick . "Values" "Release" "Capabilities" "Template" "Files" "Chart" "own" "kept" "derived") }}
 {{- end }}
 
+{{/* Sets .configFiles and .mounts, which have the members of redisha's records render.ConfigFiles and render.Mounts. */}}
+{{- define "redisha.files" }}
+  {{- $table := .Files.Get "files/config-maps.json" | fromJson }}
+  {{- $_ := set . "fileTable" $table }}
+  {{- $_ = set .chartContext "liveList" $table.liveList }}
+  {{- $_ = set . "liveLines" (dict
+        "redis.conf" $table.liveInRedis
+        "sentinel.conf" (replace "GROUP" (regexQuoteMeta .derived.redis.masterGroup) $table.liveInSentinel)) }}
+  {{- $_ = include "redisha.release-files" (set . "configFiles" dict) }}
+  {{- $_ = include "redisha.release-restarts" (set . "mounts" dict) }}
+{{- end }}
+
 {{/*
 The minor version of the cluster, 0 when it is only assumed. Without a cluster, Helm assumes a version v1.N.0 and lists no
 kinds among the APIs. A cluster lists them, and Argo CD passes them on.

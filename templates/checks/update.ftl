@@ -90,7 +90,7 @@
             + "mb, and a Redis with more data refuses writes",
         "Write 'redis.maxmemoryPercent: 50' if the data fits into that, or 'redis.config.maxmemory: 0' to go on without one."/>
   <#elseif oldSize gt 0 && oldPolicy == "volatile-lru" && !change.written?seq_contains("redis.config.maxmemory-policy")
-      && directive(text(files["redis.conf"]), "maxmemory-policy") == "noeviction">
+      && directive(text(files.main["redis.conf"]), "maxmemory-policy") == "noeviction">
     <@refuse "default", "", "StatefulSet " + server + " evicts keys with a TTL when it is full. These values name no policy, and with the default it would refuse writes",
         "Write 'redis.config.maxmemory-policy: volatile-lru' to go on evicting, or 'redis.config.maxmemory-policy: noeviction' to keep all keys."/>
   </#if>
@@ -223,7 +223,7 @@
 <#if change.byHelm && change.installed?has_content && members gt 0 && !stops && release.replicas gt 1 && !on(texts(values.ignoreChecks)[splitId])>
   <#assign splits = [], isUnreachable = false>
   <#list ["redis", "sentinel"] as name>
-    <#assign before = change.files[name + ".conf"]!"", after = text(files[name + ".conf"])>
+    <#assign before = change.files[name + ".conf"]!"", after = text(files.main[name + ".conf"])>
     <#if dialled(before) != "" && dialled(after) != "">
       <#if dialled(before) != dialled(after)>
         <#assign splits += ["the port of " + name + " from " + dialled(before) + " to " + dialled(after)]>
@@ -233,7 +233,7 @@
       </#if>
     </#if>
   </#list>
-  <#assign oldGroup = groupIn(change.files["sentinel.conf"]!""), newGroup = groupIn(text(files["sentinel.conf"]))>
+  <#assign oldGroup = groupIn(change.files["sentinel.conf"]!""), newGroup = groupIn(text(files.main["sentinel.conf"]))>
   <#if oldGroup != "" && newGroup != oldGroup && newGroup == release.redis.masterGroup>
     <#assign splits += ["the group name from " + oldGroup + " to " + newGroup], isUnreachable = true>
   </#if>
@@ -297,7 +297,7 @@
   <#return conf?matches(r"(?s).*\nfrontend " + frontend + r"\n(\s*#[^\n]*\n)*\s*bind .*")?then(
       conf?replace(r"(?s)^.*\nfrontend " + frontend + r"\n(?:\s*#[^\n]*\n)*\s*(bind [^\n]*).*$", "$1", "r"), "")>
 </#function>
-<#assign newProxy = text(files["haproxy.cfg"]!"")>
+<#assign newProxy = text(files.main["haproxy.cfg"]!"")>
 <#list [["ft_redis_master", "the master"], ["ft_redis_slave", "reads"]] as frontend>
   <#assign was = bindOf(frontend[0], change.files["haproxy.cfg"]!""), becomes = bindOf(frontend[0], newProxy)>
   <#assign entry = "HAProxy's port for " + frontend[1], hasTls = becomes?contains(" ssl ")>

@@ -3,4 +3,4 @@
 apiVersion: v1
 kind: ConfigMap
 <@lib.metadata name=release.names.configMap labels=release.labels.shared + texts(values.configmap.labels) annotations=lib.verbatim()/>
-data: [=node(files)]
+data: [=node(files.main)]

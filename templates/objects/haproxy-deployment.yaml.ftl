@@ -43,7 +43,7 @@ spec:
       name: [=release.names.haproxy]
       labels: [=node(release.labels.haproxyPods)]
       <#-- The cluster autoscaler keeps a node for the sake of an emptyDir, unless it is named here. -->
-      <#assign annotations = {"checksum/config": proxyChecksum,
+      <#assign annotations = {"checksum/config": mounts.proxies.checksum,
           "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes": "data,shared-socket"}>
       <#if haproxy.hasMetrics && !given.metrics.serviceMonitor.enabled>
       <#assign annotations += {"prometheus.io/port": haproxy.metricsPort?c, "prometheus.io/scrape": "true", "prometheus.io/path": given.metrics.scrapePath}>
@@ -155,7 +155,7 @@ spec:
             sources:
               - configMap: {name: [=release.names.configMap]}
               <#-- Only the init container reads these, so a running pod does not miss one that is deleted. -->
-              <#list proxyScripts as purpose>
+              <#list mounts.proxies.scripts as purpose>
               - configMap: {name: [=lib.scriptsName(purpose)]}
               </#list>
         - name: shared-socket

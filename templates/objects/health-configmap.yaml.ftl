@@ -3,4 +3,4 @@
 apiVersion: v1
 kind: ConfigMap
 <@lib.metadata name=release.names.healthConfigMap labels=release.labels.shared annotations=lib.verbatim()/>
-data: [=node(healthFiles)]
+data: [=node(files.health)]

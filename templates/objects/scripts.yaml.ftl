@@ -1,6 +1,6 @@
 <#-- The scripts of the pods, in one ConfigMap for each purpose that the release has. -->
 <#import "lib.yaml.ftl" as lib>
-<#list scripts as purpose, ofPurpose>
+<#list files.scripts as purpose, ofPurpose>
 ---
 apiVersion: v1
 kind: ConfigMap

@@ -75,7 +75,7 @@ spec:
   template:
     metadata:
       labels: [=node(release.labels.redisPods)]
-      <#assign annotations = {"checksum/init-config": checksum}>
+      <#assign annotations = {"checksum/init-config": mounts.members.checksum}>
       <#if release.hasExporter && !values.exporter.serviceMonitor.enabled>
       <#assign annotations += {"prometheus.io/port": values.exporter.port?c, "prometheus.io/scrape": "true", "prometheus.io/path": values.exporter.scrapePath}>
       </#if>
@@ -172,7 +172,7 @@ spec:
           <@lib.image of={"repository": values.backup.image.repository, "tag": values.backup.image.tag, "pullPolicy": values.image.pullPolicy}/>
           </#if>
           command: [sh]
-          args: [-c, [=restoreScripts[source]]]
+          args: [-c, [=files.restore[source]]]
           env:
             <@lib.podNamespace/>
           <#if source == "s3">
@@ -384,7 +384,7 @@ spec:
         - [=node(container)]
         </#list>
       volumes:
-        <@lib.configVolume purposes=memberScripts/>
+        <@lib.configVolume purposes=mounts.members.scripts/>
         <#if values.sysctlImage.mountHostSys>
         - name: host-sys
           hostPath:

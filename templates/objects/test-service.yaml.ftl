@@ -19,7 +19,7 @@ spec:
           <@lib.image of={"repository": values.image.repository, "tag": values.image.tag}/>
           command: [sh, -c]
           args:
-            - [=serviceTestScript]
+            - [=files.test]
           env:
             <@lib.podNamespace/>
             <@lib.passwords/>

@@ -54,6 +54,17 @@
   {{- (first .).Capabilities.APIVersions.Has (last .) }}
 {{- end }}
 
+{{- define "redis-ha-2.0.0.textOf" }}
+  {{- $context := set (first .) "source" (last .) }}
+  {{- range index . 1 }}
+    {{- if hasPrefix "scripts/" . }}
+      {{- $context.Files.Get (print "files/" .) }}
+    {{- else }}
+      {{- include (print "redis-ha-2.0.0." (base .)) $context | trimPrefix "\n" }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
 {{- define "redis-ha-2.0.0.find" }}
   {{- range .path | replace "[" "." | replace "]" "" | splitList "." }}
     {{- if kindIs "slice" $.value }}

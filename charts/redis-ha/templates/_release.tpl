@@ -20,6 +20,17 @@
   {{- $_ = set . "chartContext" (pick . "Values" "Release" "Capabilities" "Template" "Files" "Chart" "own" "kept" "derived") }}
 {{- end }}
 
+{{- define "redis-ha-2.0.0.files" }}
+  {{- $table := .Files.Get "files/config-maps.json" | fromJson }}
+  {{- $_ := set . "fileTable" $table }}
+  {{- $_ = set .chartContext "liveList" $table.liveList }}
+  {{- $_ = set . "liveLines" (dict
+        "redis.conf" $table.liveInRedis
+        "sentinel.conf" (replace "GROUP" (regexQuoteMeta .derived.redis.masterGroup) $table.liveInSentinel)) }}
+  {{- $_ = include "redis-ha-2.0.0.release-files" (set . "configFiles" dict) }}
+  {{- $_ = include "redis-ha-2.0.0.release-restarts" (set . "mounts" dict) }}
+{{- end }}
+
 {{- define "redis-ha-2.0.0.kubeMinor" }}
   {{- $version := .Capabilities.KubeVersion }}
   {{- if or (.Capabilities.APIVersions.Has "v1/Service") (not (regexMatch `^v1\.\d+\.0$` $version.Version)) }}

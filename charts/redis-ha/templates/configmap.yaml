@@ -8,4 +8,4 @@ kind: ConfigMap
     "labels" (include "redis-ha-2.0.0.merge" (list .derived.labels.shared (.Values.configmap.labels | default dict)) | fromJson)
     "annotations" (dict "kustomize.toolkit.fluxcd.io/substitute" "disabled")
     "namespace" .derived.names.namespace) }}
-data: {{- include "redis-ha-2.0.0.yaml" .mainFiles | nindent 2 }}
+data: {{- include "redis-ha-2.0.0.yaml" .configFiles.main | nindent 2 }}

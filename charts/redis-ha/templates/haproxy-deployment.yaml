@@ -31,7 +31,7 @@ spec:
     metadata:
       name: {{ .derived.names.haproxy | quote }}
       labels: {{- include "redis-ha-2.0.0.yaml" .derived.labels.haproxyPods | nindent 8 }}
-      {{- $annotations := dict "checksum/config" .proxyChecksum "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes" "data,shared-socket" }}
+      {{- $annotations := dict "checksum/config" .mounts.proxies.checksum "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes" "data,shared-socket" }}
       {{- if and $haproxy.hasMetrics (not $given.metrics.serviceMonitor.enabled) }}
       {{- $annotations = include "redis-ha-2.0.0.merge" (list
           $annotations
@@ -166,7 +166,7 @@ spec:
           projected:
             sources:
               - configMap: {name: {{ .derived.names.configMap | quote }}}
-              {{- range $purpose := .proxyScripts }}
+              {{- range $purpose := .mounts.proxies.scripts }}
               - configMap: {name: {{ printf "%v-scripts-%v" $.derived.names.full $purpose | quote }}}
               {{- end }}
         - name: shared-socket

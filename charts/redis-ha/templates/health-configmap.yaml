@@ -8,4 +8,4 @@ kind: ConfigMap
     "labels" .derived.labels.shared
     "annotations" (dict "kustomize.toolkit.fluxcd.io/substitute" "disabled")
     "namespace" .derived.names.namespace) }}
-data: {{- include "redis-ha-2.0.0.yaml" .healthFiles | nindent 2 }}
+data: {{- include "redis-ha-2.0.0.yaml" .configFiles.health | nindent 2 }}

@@ -31,7 +31,7 @@ spec:
   template:
     metadata:
       labels: {{- include "redis-ha-2.0.0.yaml" .derived.labels.redisPods | nindent 8 }}
-      {{- $annotations := dict "checksum/init-config" .checksum }}
+      {{- $annotations := dict "checksum/init-config" .mounts.members.checksum }}
       {{- if and .derived.hasExporter (not .Values.exporter.serviceMonitor.enabled) }}
       {{- $annotations = include "redis-ha-2.0.0.merge" (list
           $annotations
@@ -157,7 +157,7 @@ spec:
               "Values" $.Values) }}
           {{- end }}
           command: [sh]
-          args: [-c, {{ include "redis-ha-2.0.0.json" (index $.restoreScripts $source) }}]
+          args: [-c, {{ index $.configFiles.restore $source | quote }}]
           env:
             {{- include "redis-ha-2.0.0.lib.podNamespace" $ }}
           {{- if eq $source "s3" }}
@@ -429,7 +429,7 @@ spec:
         - {{- include "redis-ha-2.0.0.yaml" $container | nindent 10 }}
         {{- end }}
       volumes:
-        {{- include "redis-ha-2.0.0.lib.configVolume" (dict "purposes" .memberScripts "derived" .derived) }}
+        {{- include "redis-ha-2.0.0.lib.configVolume" (dict "purposes" .mounts.members.scripts "derived" .derived) }}
         {{- if .Values.sysctlImage.mountHostSys }}
         - name: host-sys
           hostPath:

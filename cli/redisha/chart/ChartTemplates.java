@@ -1,12 +1,12 @@
 package redisha.chart;
 
 import java.lang.reflect.Type;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.chart.translate.LineBreaks;
 import redisha.chart.translate.Translator;
@@ -17,14 +17,13 @@ import redisha.check.Input;
 import redisha.model.Project;
 import redisha.model.Release;
 import redisha.redis.LiveSetting;
-import redisha.render.Checksum;
 import redisha.render.ConfigFiles;
+import redisha.render.FileTable;
+import redisha.render.Mounts;
 import redisha.render.Renderer;
-import redisha.render.ScriptSet;
 import redisha.render.ShippedScript;
 import redisha.render.Templates;
 import redisha.values.Key;
-import redisha.yaml.JsonWriter;
 
 /** The templates and scripts of a chart. They do not depend on its values. */
 final class ChartTemplates {
@@ -44,8 +43,7 @@ final class ChartTemplates {
             "cluster",
             "conflicts",
             "parent",
-            "update",
-            "files");
+            "update");
 
     private static final String PREPARE = "include \"" + Translator.PREFIX + "prepare\" .";
 
@@ -59,17 +57,12 @@ final class ChartTemplates {
     /** What the helpers put into the context besides the values. */
     private static final Map<String, Type> VARIABLES = Map.ofEntries(
             Map.entry("release", Release.class),
-            Map.entry("files", Map.class),
-            Map.entry("healthFiles", Map.class),
-            Map.entry("scripts", Map.class),
-            Map.entry("memberScripts", List.class),
-            Map.entry("proxyScripts", List.class),
-            Map.entry("restoreScripts", Map.class),
-            Map.entry("serviceTestScript", String.class),
+            Map.entry("fileTable", FileTable.class),
+            Map.entry("files", ConfigFiles.class),
+            Map.entry("mounts", Mounts.class),
+            Map.entry("liveLines", Map.class),
             Map.entry("source", String.class),
             Map.entry("liveList", String.class),
-            Map.entry("checksum", String.class),
-            Map.entry("proxyChecksum", String.class),
             Map.entry("nextStep", String.class),
             Map.entry("ignored", List.class),
             Map.entry("warnings", List.class),
@@ -93,8 +86,9 @@ final class ChartTemplates {
         }
         files.put("templates/tests/service.yaml", translator.translate("objects/test-service.yaml.ftl", PREPARE));
         files.put("templates/NOTES.txt", translator.translate("chart/NOTES.txt.ftl", PREPARE));
-        mounted().filter(path -> !ConfigFiles.isScript(path)).forEach(path -> translator.define(path + ".ftl"));
-        translator.define("release/index.ftl");
+        List<String> mounted = FileTable.load().paths();
+        mounted.stream().filter(path -> !FileTable.isScript(path)).forEach(path -> translator.define(path + ".ftl"));
+        Stream.of("index", "files", "restarts").forEach(name -> translator.define("release/" + name + ".ftl"));
         translator.define("checks/index.ftl");
         translator.define("checks/update.ftl");
         translator.define("update/keep.ftl");
@@ -107,21 +101,20 @@ final class ChartTemplates {
         String prefix = chartName + "-" + Project.VERSION + ".";
         files.replaceAll((path, text) -> PREFIX.matcher(text).replaceAll(found -> found.group(1) + prefix));
         files.replaceAll((path, text) -> LineBreaks.added(text));
-        mounted().filter(ConfigFiles::isScript).forEach(path -> files.put("files/" + path, ShippedScript.of(path)));
+        files.put("files/config-maps.json", fileTable());
+        mounted.stream()
+                .filter(FileTable::isScript)
+                .forEach(path -> files.put("files/" + path, ShippedScript.of(path)));
         return files;
     }
 
-    private static Stream<String> mounted() {
-        return Stream.concat(
-                        Stream.of(
-                                ConfigFiles.CONFIGURATION,
-                                ConfigFiles.ADOPTED,
-                                ConfigFiles.HEALTH,
-                                ConfigFiles.TEST,
-                                ConfigFiles.RESTORE),
-                        Stream.of(ScriptSet.values()).map(ScriptSet::paths))
-                .flatMap(List::stream)
-                .distinct();
+    /** With the settings that reach a running server; the chart puts the name of its master in the place of GROUP. */
+    private static String fileTable() {
+        Map<Object, Object> table = new LinkedHashMap<>(FileTable.PLAIN);
+        table.put("liveList", LiveSetting.list());
+        table.put("liveInRedis", LiveSetting.pattern("redis", "GROUP"));
+        table.put("liveInSentinel", LiveSetting.pattern("sentinel", "GROUP"));
+        return JsonTable.of("templates/" + FileTable.PATH + " and schemas/live-settings.txt", table);
     }
 
     private static String helper(String name) {
@@ -130,43 +123,6 @@ final class ChartTemplates {
         return Translator.heading(path, comments.lookingAt() ? comments.group(1) : "")
                 + comments.replaceAll("")
                         .replace("@VERSION@", Release.CHART_VERSION)
-                        .replace("@MADE_BY@", Project.VERSION)
-                        .replace("@REPEATS@", Integer.toString(Checksum.REPEATS))
-                        .replace(" @CONFIGURATION@", arguments(ConfigFiles.CONFIGURATION))
-                        .replace(" @ADOPTED@", arguments(ConfigFiles.ADOPTED))
-                        .replace(" @SCRIPTS@", scriptSets())
-                        .replace(" @MEMBER_FILES@", arguments(Checksum.OF_MEMBERS))
-                        .replace(" @PROXY_FILES@", arguments(Checksum.OF_PROXIES))
-                        .replace(" @MEMBER_SCRIPTS@", purposes(ScriptSet.OF_MEMBERS))
-                        .replace(" @PROXY_SCRIPTS@", purposes(ScriptSet.OF_PROXIES))
-                        .replace(
-                                " @LIVE_LIST@",
-                                arguments(List.of(LiveSetting.list().split(","))))
-                        .replace(" @LIVE_REDIS@", livePattern("redis"))
-                        .replace(" @LIVE_SENTINEL@", livePattern("sentinel"))
-                        .replace(" @HEALTH@", arguments(ConfigFiles.HEALTH))
-                        .replace(" @TEST@", arguments(ConfigFiles.TEST))
-                        .replace(" @RESTORE@", arguments(ConfigFiles.RESTORE));
-    }
-
-    private static String scriptSets() {
-        return Stream.of(ScriptSet.values())
-                .map(set -> "\n        " + JsonWriter.compact(set.purpose()) + " (list" + arguments(set.paths()) + ")")
-                .collect(Collectors.joining());
-    }
-
-    private static String purposes(List<ScriptSet> sets) {
-        return arguments(sets.stream().map(ScriptSet::purpose).toList());
-    }
-
-    /** In parts, so that the lines stay short. */
-    private static String livePattern(String server) {
-        return arguments(List.of(LiveSetting.pattern(server, "GROUP").split("(?<=\\|)")));
-    }
-
-    private static String arguments(List<String> paths) {
-        return paths.stream()
-                .map(path -> "\n          " + JsonWriter.compact(path))
-                .collect(Collectors.joining());
+                        .replace("@MADE_BY@", Project.VERSION);
     }
 }

@@ -103,7 +103,7 @@ record Functions(String name) implements TemplateMethodModelEx {
                         .toList();
     }
 
-    private static Object plain(List<?> arguments, int index) throws TemplateModelException {
+    static Object plain(List<?> arguments, int index) throws TemplateModelException {
         return DeepUnwrap.unwrap((TemplateModel) arguments.get(index));
     }
 
@@ -131,7 +131,7 @@ record Functions(String name) implements TemplateMethodModelEx {
         return best;
     }
 
-    static String sha256(String text) {
+    private static String sha256(String text) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
         } catch (NoSuchAlgorithmException e) {

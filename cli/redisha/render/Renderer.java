@@ -1,7 +1,6 @@
 package redisha.render;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import redisha.finding.UserError;
@@ -81,7 +80,6 @@ public final class Renderer {
             }
         }
         if (withTests) {
-            model.put("serviceTestScript", ConfigFiles.serviceTest(release));
             manifests.addAll(objects("test-service", release, model));
         }
         manifests.sort(InstallOrder.comparator());
@@ -104,32 +102,7 @@ public final class Renderer {
 
     private Map<String, Object> model(Release release) {
         ConfigFiles files = ConfigFiles.of(release);
-        Map<String, Object> scripts = new LinkedHashMap<>();
-        for (ScriptSet set : files.scripts().keySet()) {
-            scripts.put(set.purpose(), files.scripts().get(set));
-        }
-        Map<String, String> restoreScripts = new LinkedHashMap<>();
-        for (String source : release.restore().sources()) {
-            restoreScripts.put(source, ConfigFiles.restore(release, source));
-        }
-        Map<String, Object> model = new LinkedHashMap<>();
-        model.put("files", files.main());
-        model.put("healthFiles", files.health());
-        model.put("scripts", scripts);
-        model.put("memberScripts", purposes(files.present(ScriptSet.OF_MEMBERS)));
-        model.put("proxyScripts", purposes(files.present(ScriptSet.OF_PROXIES)));
-        model.put("restoreScripts", restoreScripts);
-        model.put("checksum", Checksum.ofRedisPods(release, files));
-        model.put("proxyChecksum", Checksum.ofProxyPods(release, files));
-        return model;
-    }
-
-    private static List<String> purposes(List<ScriptSet> sets) {
-        List<String> purposes = new ArrayList<>();
-        for (ScriptSet set : sets) {
-            purposes.add(set.purpose());
-        }
-        return purposes;
+        return Map.of("files", files, "mounts", Mounts.of(release, files));
     }
 
     private static List<Manifest> objects(String template, Release release, Map<String, Object> model) {

@@ -97,7 +97,7 @@ public record Update(Installed installed, Wanted wanted, Consumer<String> notes)
         Map<String, Object> model = Map.of(
                 "values", wanted.values().merged().root().plain(),
                 "release", wanted.release().derived(),
-                "files", wanted.filesIn(wanted.manifests()),
+                "files", Map.of("main", wanted.filesIn(wanted.manifests())),
                 "change", installed.change(wanted));
         return Templates.rows("checks/update", model).stream()
                 .map(each -> each.toArray(new String[0]))

@@ -181,7 +181,7 @@
       (gt $oldSize 0)
       (eq $oldPolicy "volatile-lru")
       (not (has "redis.config.maxmemory-policy" .change.written))
-      (eq (include "redis-ha-2.0.0.directive" (list (list (index .mainFiles "redis.conf") | join "") "maxmemory-policy")) "noeviction") }}
+      (eq (include "redis-ha-2.0.0.directive" (list (index .configFiles.main "redis.conf" | default "") "maxmemory-policy")) "noeviction") }}
     {{- include "redis-ha-2.0.0.checks-update.refuse" (dict
         "subject" "default"
         "key" ""
@@ -371,7 +371,7 @@
   {{- $isUnreachable := false }}
   {{- range $name := list "redis" "sentinel" }}
     {{- $before := index $.change.files (printf "%v.conf" $name) | default "" }}
-    {{- $after := list (index $.mainFiles (printf "%v.conf" $name)) | join "" }}
+    {{- $after := index $.configFiles.main (printf "%v.conf" $name) | default "" }}
     {{- if and
         (ne (include "redis-ha-2.0.0.checks-update.dialled" (dict "conf" $before)) "")
         (ne (include "redis-ha-2.0.0.checks-update.dialled" (dict "conf" $after)) "") }}
@@ -391,7 +391,7 @@
     {{- end }}
   {{- end }}
   {{- $oldGroup := include "redis-ha-2.0.0.checks-update.groupIn" (dict "conf" (index .change.files "sentinel.conf" | default "")) }}
-  {{- $newGroup := include "redis-ha-2.0.0.checks-update.groupIn" (dict "conf" (list (index .mainFiles "sentinel.conf") | join "")) }}
+  {{- $newGroup := include "redis-ha-2.0.0.checks-update.groupIn" (dict "conf" (index .configFiles.main "sentinel.conf" | default "")) }}
   {{- if and (ne $oldGroup "") (ne $newGroup $oldGroup) (eq $newGroup .derived.redis.masterGroup) }}
     {{- $splits = concat $splits (list (printf "the group name from %v to %v" $oldGroup $newGroup)) }}
     {{- $isUnreachable = true }}
@@ -477,7 +477,7 @@
       "problem" "these values give Redis a password, so clients without the password are cut off when its pod restarts."
       "fix" "A release with one member has no time in which it accepts both.") }}
 {{- end }}
-{{ $newProxy := list (ternary "" (index .mainFiles "haproxy.cfg") (kindIs "invalid" (index .mainFiles "haproxy.cfg"))) | join "" }}
+{{ $newProxy := index .configFiles.main "haproxy.cfg" | default "" | default "" }}
 {{- range $frontendIndex, $frontend := list (list "ft_redis_master" "the master") (list "ft_redis_slave" "reads") }}
   {{- $was := include "redis-ha-2.0.0.checks-update.bindOf" (dict "frontend" (index $frontend 0) "conf" (index $.change.files "haproxy.cfg" | default "")) }}
   {{- $becomes := include "redis-ha-2.0.0.checks-update.bindOf" (dict "frontend" (index $frontend 0) "conf" $newProxy) }}

@@ -27,7 +27,7 @@ spec:
           {{- include "redis-ha-2.0.0.lib.image" (dict "of" (dict "repository" .Values.image.repository "tag" .Values.image.tag) "Values" .Values) }}
           command: [sh, -c]
           args:
-            - {{ .serviceTestScript | quote }}
+            - {{ .configFiles.test | quote }}
           env:
             {{- include "redis-ha-2.0.0.lib.podNamespace" . }}
             {{- include "redis-ha-2.0.0.lib.passwords" . }}

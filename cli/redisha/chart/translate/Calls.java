@@ -27,6 +27,7 @@ record Calls(Expressions expressions) {
 
     /** Those of {@code _questions.tpl}. */
     private static final Map<String, Shape> QUESTIONS = Map.of(
+            "textOf", TEXT,
             "evaluatedText", TEXT,
             "evaluatedList", Shape.of(Kind.LIST),
             "evaluatedMap", Shape.of(Kind.MAP),

@@ -23,7 +23,7 @@ record Scope(Source source, Map<String, Code> variables, Map<String, Code> argum
         return switch (name) {
             case "values" -> "Values";
             case "release" -> "derived";
-            case "files" -> "mainFiles";
+            case "files" -> "configFiles";
             default -> name;
         };
     }

@@ -96,7 +96,8 @@ class AdoptedPodsTest {
     void a_new_pod_whose_scripts_have_not_arrived_names_their_configmap() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             ConfigFiles files = ConfigFiles.of(members.release());
-            members.mount(0, new ConfigFiles(files.main(), files.health(), Map.of()).mounted(), files.health());
+            files.scripts().clear();
+            members.mount(0, files.mounted(), files.health());
 
             Members.Outcome init = members.run(0, "readonly-config/init.sh");
 

@@ -31,7 +31,7 @@ class CarefulStartTest {
             values.with("restore: {redis: {source: 'redis://" + source.address(0) + ":"
                     + source.release().redis().ports().plain() + "'}}");
             try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
-                String restore = ConfigFiles.restore(members.release(), "redis");
+                String restore = ConfigFiles.of(members.release()).restore().get("redis");
                 members.start(1, 2);
                 members.awaitSaid("guard", 1, "waits for the restore");
 

@@ -184,7 +184,7 @@ class FetchChecksTest extends ScriptChecks {
 
     private Members.Outcome restore() throws IOException {
         // The settings have no function, and store.sh begins with one.
-        String settings = ConfigFiles.restore(members.release(), kind).split("(?m)^\\w+\\(\\) \\{")[0];
+        String settings = ConfigFiles.of(members.release()).restore().get(kind).split("(?m)^\\w+\\(\\) \\{")[0];
         return members.runText(0, settings + script("backup/store.sh") + script("backup/restore.sh"));
     }
 

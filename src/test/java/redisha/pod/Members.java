@@ -81,7 +81,7 @@ final class Members implements AutoCloseable {
         names.put(release.names().haproxy(), "127.0.0.1");
         for (int i = 0; i < release.replicas(); i++) {
             configure(i, release);
-            write(i, "tests", Map.of("service_test.sh", ConfigFiles.serviceTest(release)));
+            write(i, "tests", Map.of("service_test.sh", ConfigFiles.of(release).test()));
             Files.createDirectories(home(i).resolve("data/conf"));
             Files.createDirectories(home(i).resolve("dev/shm"));
             Files.createSymbolicLink(

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 import redisha.Await;
 import redisha.FreePorts;
 import redisha.Programs;
-import redisha.render.ConfigFiles;
 
 /**
  * What the tests of single scripts share: a release in which nothing runs but what a test starts, and a Redis outside it.
@@ -54,7 +53,9 @@ abstract class ScriptChecks {
         for (int index : release.release().indexes()) {
             for (String path : changed.keySet()) {
                 for (String mount : List.of("readonly-config", "health")) {
-                    Path file = release.home(index).resolve(mount).resolve(ConfigFiles.keyOf(path));
+                    Path file = release.home(index)
+                            .resolve(mount)
+                            .resolve(Path.of(path).getFileName());
                     if (Files.exists(file)) {
                         Members.executable(file, release.local(index, script(path)));
                     }

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import redisha.Await;
 import redisha.ReleasedVersion;
 import redisha.render.ConfigFiles;
+import redisha.render.FileTable;
 
 /** One release of a pair of source and standby. Both have the same names, as they may in two clusters. */
 final class Side implements AutoCloseable {
@@ -65,11 +66,10 @@ final class Side implements AutoCloseable {
 
     /** The configuration has the ports of this test, and the scripts of the proxy must fit it. */
     private Map<String, String> withReleasedScripts(ConfigFiles files) {
-        List<String> configuration =
-                ConfigFiles.CONFIGURATION.stream().map(ConfigFiles::keyOf).toList();
+        List<String> main = FileTable.load().main();
         Map<String, String> all = new HashMap<>(releasedFiles);
         files.mounted().forEach((name, text) -> {
-            if (configuration.contains(name) || name.startsWith("haproxy")) {
+            if (main.contains("conf/" + name) || name.startsWith("haproxy")) {
                 all.put(name, text);
             }
         });

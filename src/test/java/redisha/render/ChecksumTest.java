@@ -92,7 +92,9 @@ class ChecksumTest {
     void members_restart_for_each_file_that_they_mount_and_read_only_at_their_start() {
         Release release = withEverything();
 
-        assertThat(ignored(release, "StatefulSet", files -> Checksum.ofRedisPods(release, files)))
+        assertThat(ignored(release, "StatefulSet", files -> Mounts.of(release, files)
+                        .members()
+                        .checksum()))
                 .filteredOn(file -> !isForAdoptedPods(file))
                 .containsExactly("configmap/haproxy.cfg", "configmap/standby_settings.sh");
     }
@@ -101,7 +103,9 @@ class ChecksumTest {
     void proxies_restart_for_each_file_that_they_mount_but_those_of_the_members() {
         Release release = withEverything();
 
-        assertThat(ignored(release, "Deployment", files -> Checksum.ofProxyPods(release, files)))
+        assertThat(ignored(release, "Deployment", files -> Mounts.of(release, files)
+                        .proxies()
+                        .checksum()))
                 .filteredOn(file -> !isForAdoptedPods(file))
                 .containsExactly(
                         "configmap/live_list.sh",
@@ -134,7 +138,7 @@ class ChecksumTest {
     }
 
     private static boolean isForAdoptedPods(String file) {
-        return ConfigFiles.ADOPTED.contains(file.replaceFirst("^configmap/", "scripts/adopted/"));
+        return FileTable.load().main().contains(file.replaceFirst("^configmap/", "scripts/adopted/"));
     }
 
     /** The files that the pods mount, and whose text does not count for the checksum. */
@@ -143,7 +147,7 @@ class ChecksumTest {
         Map<String, Map<String, String>> byConfigMap = new LinkedHashMap<>();
         byConfigMap.put("configmap", files.main());
         byConfigMap.put("health-configmap", files.health());
-        files.scripts().forEach((set, scripts) -> byConfigMap.put("scripts-" + set.purpose(), scripts));
+        files.scripts().forEach((purpose, scripts) -> byConfigMap.put("scripts-" + purpose, scripts));
         // Short texts make the many checksums quick.
         byConfigMap.values().forEach(texts -> texts.replaceAll((file, text) -> file));
         Set<String> ignored = new TreeSet<>();
