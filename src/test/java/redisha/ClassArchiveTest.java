@@ -37,7 +37,10 @@ class ClassArchiveTest {
     void checkout() throws IOException {
         jar = folder.resolve("target/launcher/redisha.jar");
         Files.createDirectories(jar.getParent());
-        Files.copy(Path.of("redisha"), folder.resolve("redisha"));
+        Files.createDirectories(folder.resolve("dist"));
+        for (String file : List.of("redisha", "dist/java-options.sh")) {
+            Files.copy(Path.of(file), folder.resolve(file));
+        }
         build("one", BUILT);
     }
 

@@ -161,6 +161,19 @@ class LauncherTest {
 
     @ParameterizedTest
     @EnumSource
+    void the_launcher_of_a_release_finds_its_java_and_options_through_a_symbolic_link(Shell shell) throws Exception {
+        Sandbox sandbox = new Sandbox(folder, shell)
+                .file("bin/redisha", Files.readString(Path.of("dist/launcher")))
+                .file("lib/java-options.sh", Files.readString(Path.of("dist/java-options.sh")));
+        Sandbox.executable(sandbox.root().resolve("lib/runtime/bin/java"), "echo \"$@\"\n");
+        Files.createSymbolicLink(sandbox.root().resolve("link"), Path.of("bin/redisha"));
+
+        assertThat(sandbox.run("link", "drill").out())
+                .containsSubsequence("lib/redisha.aot", "-XX:+UseParallelGC", "lib/redisha.jar", "Main drill");
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void two_launches_at_once_build_once(Shell shell) throws Exception {
         Sandbox sandbox = checkout(shell)
                 .program("mvn", MAVEN + "until [ -e \"$SANDBOX/go\" ]; do sleep 0.01; done\n")
@@ -458,6 +471,7 @@ class LauncherTest {
         Sandbox sandbox = new Sandbox(folder, shell);
         Sandbox.executable(sandbox.root().resolve("jdk/bin/javac"), "");
         return sandbox.copy("redisha")
+                .copy("dist/java-options.sh")
                 .file("pom.xml", "")
                 .file("cli/A.java", "")
                 .program("mvn", MAVEN)
