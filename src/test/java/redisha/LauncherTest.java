@@ -379,11 +379,29 @@ class LauncherTest {
     @EnumSource
     void a_launcher_does_not_wait_for_an_archive_that_another_one_writes(Shell shell) throws Exception {
         Sandbox sandbox = checkout(shell);
-        sandbox.file("target/launcher/making/pid", ProcessHandle.current().pid() + "\n");
+        sandbox.run("redisha");
+        aSecondAfterBuild(sandbox, "target/launcher/redisha.jar");
+        sandbox.file("target/launcher/lock/pid", ProcessHandle.current().pid() + "\n");
 
-        assertThat(sandbox.run("redisha")).isEqualTo(new Outcome(7, "", FIRST_BUILD));
-        assertThat(archivesWritten(sandbox)).isZero();
-        assertThat(options(sandbox)).noneMatch(option -> option.contains("Archive"));
+        assertThat(sandbox.run("redisha")).isEqualTo(new Outcome(7, "", ""));
+        assertThat(archivesWritten(sandbox)).isEqualTo(1);
+        assertThat(options(sandbox))
+                .as("the archive of the jar before is not used")
+                .noneMatch(option -> option.contains("Archive"));
+        assertThat(sandbox.root().resolve("target/launcher/lock")).exists();
+    }
+
+    /** The owner of the lock finishes its build while this launcher sleeps, and goes on to write the archive. */
+    @ParameterizedTest
+    @EnumSource
+    void waiting_for_another_build_ends_when_the_jar_is_there(Shell shell) throws Exception {
+        Sandbox sandbox = checkout(shell)
+                .file("target/launcher/lock/pid", ProcessHandle.current().pid() + "\n")
+                .program("sleep", "touch target/launcher/redisha.jar\n");
+
+        assertThat(sandbox.run("redisha"))
+                .isEqualTo(new Outcome(7, "", "redisha: waiting for another build of this checkout ...\n"));
+        assertThat(sandbox.log()).isEmpty();
     }
 
     @ParameterizedTest
@@ -391,12 +409,13 @@ class LauncherTest {
     void an_archive_that_was_not_finished_is_written_by_a_later_run(Shell shell) throws Exception {
         Process dead = new ProcessBuilder("true").start();
         dead.waitFor();
-        Sandbox sandbox = checkout(shell).file("target/launcher/making/pid", dead.pid() + "\n");
-        sandbox.run("redisha");
+        Sandbox sandbox = checkout(shell)
+                .file("target/launcher/redisha.jar", "")
+                .file("target/launcher/lock/pid", dead.pid() + "\n");
 
         assertThat(sandbox.run("redisha")).isEqualTo(new Outcome(7, "", ""));
         assertThat(archivesWritten(sandbox)).isEqualTo(1);
-        assertThat(sandbox.root().resolve("target/launcher/making")).doesNotExist();
+        assertThat(sandbox.root().resolve("target/launcher/lock")).doesNotExist();
     }
 
     @ParameterizedTest
