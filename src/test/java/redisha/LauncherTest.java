@@ -355,11 +355,27 @@ class LauncherTest {
 
         sandbox.file("the archive", "x".repeat(20_000_000));
         sandbox.run("redisha", "status");
-        aSecondAfterBuild(sandbox, "target/launcher/17.0.1+2.status.jsa");
+        aSecondAfterBuild(sandbox, "target/launcher/17.0.1+2.status.recording");
         sandbox.run("redisha", "status");
 
         assertThat(archivesWritten(sandbox)).isEqualTo(4);
         assertThat(options(sandbox).get(0)).startsWith("-XX:SharedArchiveFile=").endsWith(".status.jsa");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void status_records_again_if_java_refuses_its_recording(Shell shell) throws Exception {
+        String recording = "target/launcher/17.0.1+2.status.recording";
+        Sandbox sandbox = checkout(shell);
+        sandbox.run("redisha", "status");
+        aSecondAfterBuild(sandbox.file(recording, "x".repeat(20_000_000)), recording);
+        Files.delete(sandbox.root().resolve("the archive"));
+
+        sandbox.run("redisha", "status");
+
+        assertThat(archivesWritten(sandbox)).isEqualTo(2);
+        assertThat(sandbox.root().resolve("target/launcher/17.0.1+2.status.jsa"))
+                .isEmptyFile();
     }
 
     @ParameterizedTest
