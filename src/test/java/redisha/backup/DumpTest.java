@@ -20,10 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import redisha.Namespace;
-import redisha.Programs;
 import redisha.finding.UserError;
 import redisha.redis.DumpStream;
+import redisha.support.Namespace;
+import redisha.support.Programs;
 
 /** Dumps of a real Redis, as they are streamed and checked. */
 @Tag("servers")

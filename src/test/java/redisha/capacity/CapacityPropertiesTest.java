@@ -7,9 +7,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import redisha.Cases;
 import redisha.capacity.schedule.PodPlacement;
 import redisha.capacity.schedule.ReleaseNotation;
+import redisha.support.Cases;
 
 /** What holds in a thousand clusters of chance; the seed is the number of the case. */
 @Tag("cases")

@@ -17,10 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import redisha.Cases;
-import redisha.RandomValues;
 import redisha.check.Facts;
 import redisha.finding.UserError;
+import redisha.render.random.RandomValues;
+import redisha.support.Cases;
 import redisha.values.Profile;
 import redisha.values.ValuesSchema;
 import redisha.yaml.JsonWriter;
@@ -136,7 +136,7 @@ class ChartEqualsRenderingTest {
     @Tag("cluster")
     @Tag("long")
     @ParameterizedTest
-    @MethodSource("redisha.ClusterTest#helms")
+    @MethodSource("redisha.incluster.ClusterTest#helms")
     void with_each_helm_program_and_more_apis(String helm) throws IOException {
         Installation program = chart.by(helm, "monitoring.coreos.com/v1", "security.openshift.io/v1");
         Stream.concat(given(), foreign()).forEach(given -> program.assertRenders(given, "cache"));

@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import redisha.ProjectVersion;
 import redisha.model.KubeVersion;
 import redisha.model.Project;
+import redisha.support.ProjectVersion;
 import redisha.values.MergedValues;
 import redisha.values.ValuesSchema;
 

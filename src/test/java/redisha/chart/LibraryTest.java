@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import redisha.Cases;
 import redisha.render.Library;
 import redisha.render.Templates;
+import redisha.support.Cases;
 import redisha.yaml.JsonWriter;
 
 /** Each function of the library gives the same in Java and in Helm. */

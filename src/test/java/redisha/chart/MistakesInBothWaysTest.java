@@ -25,10 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import redisha.Cases;
 import redisha.check.Facts;
 import redisha.command.Main;
 import redisha.render.Templates;
+import redisha.support.Cases;
 import redisha.values.ValuesSchema;
 
 /**

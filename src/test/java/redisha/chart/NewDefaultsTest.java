@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import redisha.CommandRun;
+import redisha.support.CommandRun;
 
 /** The safe defaults hold for a new release. Helm and {@code --from} do not let them change an installed one. */
 @Tag("slow")

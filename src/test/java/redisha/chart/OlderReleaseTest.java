@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import redisha.CommandRun;
+import redisha.support.CommandRun;
 
 /** Helm and {@code --from} refuse to update pods of redisha that are older than 1.10.0, and no others. */
 @Tag("slow")

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import redisha.CommandRun;
+import redisha.support.CommandRun;
 import redisha.yaml.YamlReader;
 
 /** How an update replaces the only proxy of a release, with {@code render} and with Helm. */

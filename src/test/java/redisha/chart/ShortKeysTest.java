@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import redisha.Cases;
 import redisha.cluster.MockCluster;
+import redisha.support.Cases;
 
 /** One key decides for the whole release, the user's other keys win over it, and Helm does the same as redisha. */
 class ShortKeysTest {

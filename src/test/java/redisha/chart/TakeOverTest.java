@@ -21,9 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import redisha.Cases;
 import redisha.command.Main;
 import redisha.model.KubeVersion;
+import redisha.support.Cases;
 import redisha.yaml.YamlWriter;
 
 /** What Helm makes of a chart, before the judges of redisha: by itself, and over a release of the redis-ha chart. */

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import redisha.Cases;
-import redisha.CommandRun;
+import redisha.support.Cases;
+import redisha.support.CommandRun;
 
 /** {@code helm upgrade}, {@code render --from} and {@code validate --from} get each update of {@code settings/updates.txt}. */
 @Tag("cases")

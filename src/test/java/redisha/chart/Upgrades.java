@@ -8,8 +8,8 @@ import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
-import redisha.CommandRun;
 import redisha.cluster.MockCluster;
+import redisha.support.CommandRun;
 
 /** The base of tests in which the chart looks up what is installed in a cluster. */
 abstract class Upgrades {

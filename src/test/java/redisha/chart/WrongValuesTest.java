@@ -20,9 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import redisha.Cases;
 import redisha.finding.Finding;
 import redisha.finding.UserError;
+import redisha.support.Cases;
 import redisha.values.Key;
 import redisha.values.ValuesSchema;
 

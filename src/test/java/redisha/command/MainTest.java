@@ -190,7 +190,7 @@ class MainTest {
         assertThat(run(InputStream.nullInputStream(), out, "completion", shell)).isZero();
         String ask = "\nCOMP_WORDS=(redisha comp) COMP_CWORD=1\n_complete_redisha\necho \"${COMPREPLY[*]}\"\n";
 
-        Process bash = new ProcessBuilder(redisha.Programs.path("bash").toString(), "-s")
+        Process bash = new ProcessBuilder(redisha.support.Programs.path("bash").toString(), "-s")
                 .redirectErrorStream(true)
                 .start();
         try (OutputStream script = bash.getOutputStream()) {

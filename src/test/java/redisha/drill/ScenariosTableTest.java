@@ -19,7 +19,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import redisha.GoldenFile;
 import redisha.command.Main;
 import redisha.drill.fault.Fault;
 import redisha.drill.fault.Faults;
@@ -28,6 +27,7 @@ import redisha.drill.timeline.RunSettings.LoadPlan;
 import redisha.drill.timeline.RunSettings.Timers;
 import redisha.manifest.ManifestReader;
 import redisha.manifest.Manifests;
+import redisha.support.GoldenFile;
 
 /** docs/reference/scenarios.md tells of every scenario what happens in it and what it promises, as {@code redisha drill --list} and the faults say it. */
 class ScenariosTableTest {

@@ -26,8 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import redisha.FreePorts;
-import redisha.Programs;
 import redisha.cluster.NamespaceClient.Kind;
 import redisha.cluster.NamespaceClient.Output;
 import redisha.command.Main;
@@ -37,6 +35,8 @@ import redisha.redis.Connections;
 import redisha.redis.LocalRedis;
 import redisha.redis.RedisClient;
 import redisha.redis.RedisWords;
+import redisha.support.FreePorts;
+import redisha.support.Programs;
 import redisha.yaml.YamlWriter;
 
 /** What can go wrong beside the usual path of a move. */

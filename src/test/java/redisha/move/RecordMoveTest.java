@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import redisha.StoredFormat;
 import redisha.cluster.NamespaceClient.Kind;
+import redisha.compatibility.StoredFormat;
 import redisha.manifest.Manifest;
 import redisha.yaml.JsonWriter;
 

@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import redisha.StoredFormat;
-import redisha.StoredFormat.Archive;
 import redisha.cluster.NamespaceClient.Kind;
+import redisha.compatibility.StoredFormat;
+import redisha.compatibility.StoredFormat.Archive;
 import redisha.yaml.JsonWriter;
 
 /** Moves that earlier versions have begun. The archives have the objects in the cluster; the servers are new. */

@@ -9,8 +9,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import redisha.Await;
 import redisha.render.ConfigFiles;
+import redisha.support.Await;
 
 /** Pods of DandyDeveloper's chart that wait for their turn. They see the new ConfigMaps of the old names, and none of those with scripts. */
 @Tag("servers")

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import redisha.Programs;
+import redisha.support.Programs;
 
 /**
  * Lints each awk program that a script starts, in a file or in the script itself. gawk reports a variable without a value only when

@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import redisha.Await;
-import redisha.FreePorts;
+import redisha.support.Await;
+import redisha.support.FreePorts;
 
 /** Dumps of real members, by {@code redisha backup} and by the Job. */
 @Tag("servers")

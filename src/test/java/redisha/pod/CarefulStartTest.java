@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import redisha.Await;
 import redisha.render.ConfigFiles;
+import redisha.support.Await;
 
 /** Starts at which a member could be taken for absent, ready or up to date, and is not. */
 @Tag("servers")

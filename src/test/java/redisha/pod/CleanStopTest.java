@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import redisha.Await;
+import redisha.support.Await;
 
 /** All members stop while their append-only files lack what they have in memory. */
 @Tag("servers")

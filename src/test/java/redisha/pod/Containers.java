@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
-import redisha.Await;
+import redisha.support.Await;
 
 /** The containers that a test has started and not ended, by name. Each is a process of {@code unshare}. */
 final class Containers implements AutoCloseable {

@@ -12,10 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import redisha.Await;
-import redisha.FreePorts;
-import redisha.Programs;
 import redisha.render.ConfigFiles;
+import redisha.support.Await;
+import redisha.support.FreePorts;
+import redisha.support.Programs;
 
 /** For a minute after a node is lost, the Service of the other side leads some connections to a proxy that never answers. */
 @Tag("servers")

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import redisha.Await;
+import redisha.support.Await;
 
 /** A replica differs from its master in a setting, as during an upgrade, and rejects one of its commands. */
 @Tag("servers")

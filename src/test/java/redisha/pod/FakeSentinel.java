@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
-import redisha.Await;
+import redisha.support.Await;
 
 /** Names the same master to everyone, whatever becomes of it. A subscriber gets an event for each change. */
 final class FakeSentinel implements AutoCloseable {

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import redisha.Await;
 import redisha.render.ConfigFiles;
+import redisha.support.Await;
 
 /** A release gets the warning {@code unprotected-copies} exactly if {@code can_gate} gives its members no gate. */
 class GateConditionsTest {

@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import redisha.Await;
+import redisha.support.Await;
 
 /** What the guard tells a person who reads its log. */
 @Tag("servers")

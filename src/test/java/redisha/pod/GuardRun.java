@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import redisha.Await;
+import redisha.support.Await;
 
 /**
  * Functions of a guard that a test halts before a command, to change something at that very moment. Their clock stands still until the

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import redisha.Await;
+import redisha.support.Await;
 
 /** fix-split-brain.sh beside servers whose roles are not what the Sentinels say. */
 @Tag("servers")

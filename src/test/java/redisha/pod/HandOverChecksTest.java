@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import redisha.Await;
+import redisha.support.Await;
 
 /** A master that stops or is replaced takes no write that its successor lacks. */
 @Tag("servers")

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import redisha.Await;
+import redisha.support.Await;
 
 /** The master's pod stops while a client writes through HAProxy. */
 @Tag("servers")

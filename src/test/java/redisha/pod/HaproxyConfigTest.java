@@ -13,8 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import redisha.Programs;
 import redisha.render.ConfigFiles;
+import redisha.support.Programs;
 
 /** haproxy.cfg as HAProxy reads it, and what it must say. */
 class HaproxyConfigTest {

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import redisha.Await;
+import redisha.support.Await;
 
 /** Damage that a release repairs without help. */
 @Tag("servers")

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
-import redisha.Await;
 import redisha.model.Release;
+import redisha.support.Await;
 
 /** Real Sentinels without a password of their own, beside a Redis that has one. */
 @Tag("servers")

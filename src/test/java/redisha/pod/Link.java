@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import redisha.FreePorts;
+import redisha.support.FreePorts;
 
 /** The network for the connections that one side of a pair opens: a port of 127.0.0.1 that leads to another one. */
 final class Link implements AutoCloseable {

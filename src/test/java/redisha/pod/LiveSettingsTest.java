@@ -11,9 +11,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import redisha.Await;
 import redisha.redis.LiveSetting;
 import redisha.render.ConfigFiles;
+import redisha.support.Await;
 
 /** Settings follow the ConfigMap while the servers run. */
 @Tag("servers")

@@ -18,9 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import redisha.Await;
-import redisha.Cases;
 import redisha.render.ConfigFiles;
+import redisha.support.Await;
+import redisha.support.Cases;
 
 /**
  * A login goes only when the user says so, in whatever order values are applied, pods see them, and pods and volumes are

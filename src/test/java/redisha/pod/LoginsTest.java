@@ -13,8 +13,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import redisha.Await;
 import redisha.model.Release;
+import redisha.support.Await;
 
 /** Real servers while their logins are switched on, switched off, and forgotten. */
 @Tag("servers")

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import redisha.Await;
+import redisha.support.Await;
 
 /** New connections to an HAProxy that has not yet given up a member which is lost, slow or about to stop. */
 @Tag("servers")

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import redisha.Await;
+import redisha.support.Await;
 
 /** A replica whose data may differ from that of its master has the mark, until a full sync or the master's answer clears it. */
 @Tag("servers")

@@ -14,7 +14,7 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import redisha.Await;
+import redisha.support.Await;
 
 /** What the tests of a start and of a hand-over share: members whose guards do only what a test calls. */
 abstract class MemberChecks extends ScriptChecks {

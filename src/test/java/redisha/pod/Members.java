@@ -21,12 +21,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import redisha.Await;
-import redisha.FreePorts;
-import redisha.Programs;
 import redisha.model.Ports;
 import redisha.model.Release;
 import redisha.render.ConfigFiles;
+import redisha.support.Await;
+import redisha.support.FreePorts;
+import redisha.support.Programs;
 
 /**
  * The members of a release on this machine: real servers, each with a loopback address and folders of its own, started by

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import redisha.Await;
 import redisha.cluster.MockCluster;
 import redisha.cluster.NamespaceClient.Kind;
 import redisha.cluster.NamespaceClient.Output;
@@ -24,6 +23,7 @@ import redisha.live.Guard;
 import redisha.manifest.Field;
 import redisha.model.Release;
 import redisha.render.Renderer;
+import redisha.support.Await;
 import redisha.yaml.JsonWriter;
 
 /** Real members behind the mock API server, so that whole commands reach them. It restarts Redis as the kubelet does. */

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import redisha.Await;
+import redisha.support.Await;
 
 /** A release from its first start on, and what the servers make of the files that the scripts write. */
 @Tag("servers")

@@ -14,8 +14,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import redisha.Await;
 import redisha.redis.Authority;
+import redisha.support.Await;
 
 /** From Redis 8.12 on, redis-cli and Sentinel check the names in a certificate. A stand-in gives that check to older ones. */
 @Tag("servers")

@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import redisha.Await;
-import redisha.Programs;
+import redisha.support.Await;
+import redisha.support.Programs;
 
 /** The master of another release and its Sentinel: plain servers with the same ports and group, no password, and a later failover. */
 final class Neighbour implements AutoCloseable {

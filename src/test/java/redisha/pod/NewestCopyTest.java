@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import redisha.Await;
+import redisha.support.Await;
 
 /** The copy with the last write wins whatever the role of its member, equal copies raise no alert, and deleted data stays deleted. */
 @Tag("servers")

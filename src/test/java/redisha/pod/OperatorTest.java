@@ -12,9 +12,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import redisha.Await;
-import redisha.FreePorts;
-import redisha.Programs;
+import redisha.support.Await;
+import redisha.support.FreePorts;
+import redisha.support.Programs;
 
 /** People attach servers of their own to a running release, and type commands. */
 @Tag("servers")

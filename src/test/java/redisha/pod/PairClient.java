@@ -8,7 +8,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import redisha.Await;
+import redisha.support.Await;
 
 /** An application at the address of one side. It adds to a set, and reads an old key on each new connection. */
 final class PairClient implements AutoCloseable {

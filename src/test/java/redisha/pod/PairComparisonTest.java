@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import redisha.ReleasedVersion;
+import redisha.compatibility.ReleasedVersion;
 import redisha.pod.PairStory.Ending;
 import redisha.pod.PairStory.Outcome;
 

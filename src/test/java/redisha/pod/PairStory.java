@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
-import redisha.ReleasedVersion;
+import redisha.compatibility.ReleasedVersion;
 
 /**
  * A pair under writes gets a trouble, and a second one while the first lasts. Then the story ends, and clients look for their writes.

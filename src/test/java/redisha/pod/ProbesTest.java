@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import redisha.Await;
+import redisha.support.Await;
 
 /** What the probes say about a member that needs long for its start. */
 @Tag("servers")

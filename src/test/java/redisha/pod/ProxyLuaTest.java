@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import redisha.Programs;
+import redisha.support.Programs;
 
 /** The Lua of HAProxy without HAProxy. */
 @Tag("servers")

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import redisha.Await;
-import redisha.FreePorts;
+import redisha.support.Await;
+import redisha.support.FreePorts;
 
 /** The rendered haproxy.cfg in a running HAProxy. */
 @Tag("servers")

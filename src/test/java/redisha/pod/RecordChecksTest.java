@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import redisha.Await;
+import redisha.support.Await;
 
 /** The next start compares copies by their records, so a record says what the files have, and a member is ready only with one. */
 @Tag("servers")

@@ -18,10 +18,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import redisha.Await;
-import redisha.StoredFormat;
-import redisha.StoredFormat.Archive;
+import redisha.compatibility.StoredFormat;
+import redisha.compatibility.StoredFormat.Archive;
 import redisha.model.Release;
+import redisha.support.Await;
 
 /** Runs the scripts and the configuration of {@code -Dprogram}, and keeps what they store for {@link StoredVolumesTest}. */
 @Tag("servers")

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import redisha.Await;
+import redisha.support.Await;
 
 /** Waits for the records that guards keep of their volumes. On a busy machine, a member is ready before it has one. */
 final class Records {

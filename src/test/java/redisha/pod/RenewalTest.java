@@ -22,10 +22,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
-import redisha.Await;
 import redisha.pod.Issuer.Key;
 import redisha.redis.Connections;
 import redisha.redis.RedisAccess;
+import redisha.support.Await;
 
 /** What cert-manager issues starts a release, and is renewed without a failed write. */
 @Tag("servers")

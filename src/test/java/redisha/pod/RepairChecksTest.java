@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import redisha.Await;
+import redisha.support.Await;
 
 /** A repair makes no second master, and a master that may lack writes begins a branch, so that a better copy is kept when it returns. */
 @Tag("servers")

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import redisha.Await;
+import redisha.support.Await;
 
 /** {@code redisha restore} replaces the data only when it has saved it, and brings it back when the dump does not load. */
 @Tag("servers")

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import redisha.Await;
+import redisha.support.Await;
 
 /** The guard ends a replication link that is dead, and none that only looks so. Member 1 copies member 0 through a relay. */
 @Tag("servers")

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import redisha.Await;
+import redisha.support.Await;
 
 /** A member that restarts catches up without a full copy, can read its own files, and leaves nothing behind. */
 @Tag("servers")

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import redisha.Await;
+import redisha.support.Await;
 
 /** {@code redisha restore}, with the real guards and servers. */
 @Tag("servers")

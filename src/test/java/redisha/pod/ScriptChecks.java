@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
-import redisha.Await;
-import redisha.FreePorts;
-import redisha.Programs;
+import redisha.support.Await;
+import redisha.support.FreePorts;
+import redisha.support.Programs;
 
 /**
  * What the tests of single scripts share: a release in which nothing runs but what a test starts, and a Redis outside it.

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import redisha.Programs;
+import redisha.support.Programs;
 
 /**
  * A command of a shell script, as shfmt parses the script: a condition, whose exit code decides something, or a step, which is

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import redisha.Programs;
 import redisha.render.ConfigFiles;
+import redisha.support.Programs;
 
 /** Every script, as shellcheck and three shells read it. */
 class ScriptsTest {

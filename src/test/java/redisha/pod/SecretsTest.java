@@ -16,10 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
-import redisha.Await;
 import redisha.redis.Authority;
 import redisha.redis.Connections;
 import redisha.redis.RedisAccess;
+import redisha.support.Await;
 
 /** Real servers follow Secrets that change while they run. */
 @Tag("servers")

@@ -3,7 +3,7 @@ package redisha.pod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import redisha.Programs;
+import redisha.support.Programs;
 
 /** Where scripts run: Debian's images have dash and GNU tools, Red Hat's have bash, Alpine's have BusyBox with musl. */
 enum Shell {

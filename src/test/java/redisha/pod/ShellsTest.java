@@ -13,8 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import redisha.Await;
-import redisha.Programs;
+import redisha.support.Await;
+import redisha.support.Programs;
 
 /** The life of a release with each shell that images have: a start, a switchover, a crash of the master, and later rounds. */
 @Tag("servers")

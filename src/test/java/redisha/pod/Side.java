@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import redisha.Await;
-import redisha.ReleasedVersion;
+import redisha.compatibility.ReleasedVersion;
 import redisha.render.ConfigFiles;
 import redisha.render.FileTable;
+import redisha.support.Await;
 
 /** One release of a pair of source and standby. Both have the same names, as they may in two clusters. */
 final class Side implements AutoCloseable {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import redisha.Await;
+import redisha.support.Await;
 
 /**
  * What the tests of a pair's scripts share. The Redis outside is the other side, and its title says what a release would show there.

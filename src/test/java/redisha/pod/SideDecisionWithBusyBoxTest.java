@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import redisha.Programs;
+import redisha.support.Programs;
 
 /** The same tables with the awk of the default images. */
 @Tag("servers")

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import redisha.Await;
-import redisha.FreePorts;
+import redisha.support.Await;
+import redisha.support.FreePorts;
 
 /** A {@link Side} with what its cluster adds: kubelets, volumes, a link to the other cluster, and an application. */
 final class Site implements AutoCloseable {

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import redisha.Await;
+import redisha.support.Await;
 
 /** A source steps down only for a successor that has every write, and blocks only the side that it has replaced. */
 @Tag("servers")

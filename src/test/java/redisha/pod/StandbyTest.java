@@ -12,9 +12,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import redisha.Await;
-import redisha.FreePorts;
-import redisha.Programs;
+import redisha.support.Await;
+import redisha.support.FreePorts;
+import redisha.support.Programs;
 
 /** The standby of a plain Redis: it keeps its data, and takes over only when it is told to. */
 @Tag("servers")

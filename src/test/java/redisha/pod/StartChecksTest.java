@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import redisha.Await;
+import redisha.support.Await;
 
 /** In which role the guard of member 0 starts Redis, and what becomes of its data. */
 @Tag("servers")

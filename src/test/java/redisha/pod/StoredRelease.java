@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import redisha.Await;
-import redisha.StoredFormat.Archive;
+import redisha.compatibility.StoredFormat.Archive;
+import redisha.support.Await;
 
 /**
  * What the release that has written stored volumes and the one that opens them have in common. An archive has these files:

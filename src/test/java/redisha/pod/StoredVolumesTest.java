@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import redisha.Await;
-import redisha.StoredFormat;
-import redisha.StoredFormat.Archive;
+import redisha.compatibility.StoredFormat;
+import redisha.compatibility.StoredFormat.Archive;
 import redisha.redis.LocalRedis;
+import redisha.support.Await;
 
 /** Today's release starts on the volumes of each stored format, and restores its backups. */
 @Tag("servers")

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import redisha.Await;
+import redisha.support.Await;
 
 /** What the guard makes of each kind of answer. */
 @Tag("servers")

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import redisha.Await;
+import redisha.support.Await;
 
 /** One run of a test of {@link ScriptChecks} with changed scripts. It has a folder and ports of its own, so several can run at once. */
 final class Trial implements AutoCloseable {

@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import redisha.FreePorts;
-import redisha.Programs;
+import redisha.support.FreePorts;
+import redisha.support.Programs;
 
 /** A real Redis on the loopback. */
 public final class LocalRedis implements AutoCloseable {

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import redisha.Programs;
+import redisha.support.Programs;
 
 /** Keys and certificates as users make them. */
 public final class OpenSsl {

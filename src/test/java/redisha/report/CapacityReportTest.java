@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
-import redisha.GoldenFile;
 import redisha.capacity.Question;
 import redisha.report.CapacityReport.Answer;
+import redisha.support.GoldenFile;
 
 /** {@code src/test/resources/report/capacity/CASE} holds what is written; {@code -Dgolden.update=true} writes it. */
 class CapacityReportTest {

@@ -37,8 +37,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
-import redisha.FreePorts;
-import redisha.Programs;
 import redisha.cluster.MockCluster;
 import redisha.cluster.Models;
 import redisha.cluster.NamespaceClient.Kind;
@@ -46,6 +44,8 @@ import redisha.cluster.NamespaceClient.Output;
 import redisha.cluster.TestCertificate;
 import redisha.command.Main;
 import redisha.redis.Await;
+import redisha.support.FreePorts;
+import redisha.support.Programs;
 
 /** The whole command, with a mock API server and a real Redis in the pod. */
 @Tag("servers")

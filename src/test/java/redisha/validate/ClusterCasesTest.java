@@ -15,13 +15,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import redisha.Namespace;
-import redisha.ObjectEdit;
 import redisha.finding.Finding;
 import redisha.finding.Severity;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.ManifestWriter;
+import redisha.support.Namespace;
+import redisha.support.ObjectEdit;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
 

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import redisha.Cases;
 import redisha.finding.UserError;
+import redisha.support.Cases;
 import redisha.validate.schema.SchemaCheck;
 import redisha.yaml.Tree;
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import redisha.GoldenFile;
+import redisha.support.GoldenFile;
 import redisha.yaml.JsonWriter;
 
 /** The table of all keys in the documentation comes from the schema. */

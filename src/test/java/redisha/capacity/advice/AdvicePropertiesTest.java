@@ -11,12 +11,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import redisha.Cases;
 import redisha.capacity.Capacity;
 import redisha.capacity.Fit;
 import redisha.capacity.Question;
 import redisha.capacity.schedule.Cluster;
 import redisha.capacity.schedule.Notation;
+import redisha.support.Cases;
 
 /** What holds for every offer, in clusters of chance; the seed is the number of the case. */
 @Tag("cases")

@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
-import redisha.FreePorts;
 import redisha.drill.stage.StagePod;
 import redisha.drill.timeline.Event;
 import redisha.drill.timeline.Recorder;
 import redisha.redis.Connections;
+import redisha.support.FreePorts;
 
 @Tag("servers")
 class SentinelReaderTest {

@@ -8,12 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
-import redisha.FreePorts;
-import redisha.Programs;
 import redisha.drill.stage.Stage.Endpoint;
 import redisha.redis.Connections;
 import redisha.redis.RedisAccess;
 import redisha.redis.RedisInfo;
+import redisha.support.FreePorts;
+import redisha.support.Programs;
 
 /** A Redis on the loopback, with more of its configuration as arguments. */
 final class Server implements AutoCloseable {

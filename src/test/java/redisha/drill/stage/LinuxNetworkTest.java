@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import redisha.Await;
 import redisha.drill.stage.Programs.Program;
+import redisha.support.Await;
 
 @InNamespaces
 @Tag("servers")

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import redisha.Await;
 import redisha.drill.release.DrillContainer;
 import redisha.drill.release.DrillWorkload.Volume;
+import redisha.support.Await;
 
 @InNamespaces
 @Tag("servers")

@@ -20,10 +20,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import redisha.Await;
-import redisha.Programs;
 import redisha.drill.release.DrillWorkload;
 import redisha.finding.UserError;
+import redisha.support.Await;
+import redisha.support.Programs;
 
 /** Whatever happens to the program that started it, nothing is left of a stage. */
 @Tag("java")

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import redisha.Cases;
+import redisha.support.Cases;
 
 /** What renders also runs: the releases of starts.txt, with real programs. {@code -Dstarts=REGEX} chooses them by name. */
 @Tag("servers")

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import redisha.Programs;
 import redisha.pod.simulator.Decisions.Case;
+import redisha.support.Programs;
 
 /** The decision files against their table, and in every combination of three members. */
 class DecisionTest {

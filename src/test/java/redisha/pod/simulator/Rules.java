@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import redisha.Await;
-import redisha.ReleasedVersion;
+import redisha.compatibility.ReleasedVersion;
 import redisha.pod.ScriptTimes;
+import redisha.support.Await;
 
 /**
  * The decision files, as awk runs them.

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import redisha.ReleasedVersion;
+import redisha.compatibility.ReleasedVersion;
 
 /**
  * Runs many releases side by side, so that one start of awk makes the decisions of a second for all of them.

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import redisha.ReleasedVersion;
+import redisha.compatibility.ReleasedVersion;
 import redisha.pod.simulator.Simulator.Run;
 
 /** What the judge has found in some runs. As a program it compares rules, and fails for nothing; see docs/internals/copies.md. */

@@ -10,8 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
-import redisha.GoldenFile;
 import redisha.report.Style;
+import redisha.support.GoldenFile;
 
 /** {@code src/test/resources/report/drill/CASE} holds what is written; {@code -Dgolden.update=true} writes it. */
 class DrillReportTest {

@@ -15,11 +15,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import redisha.GoldenFile;
-import redisha.RuleCases;
 import redisha.finding.Finding;
 import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
+import redisha.support.GoldenFile;
 import redisha.validate.rule.api.ApiRules;
 import redisha.validate.rule.ha.HaRules;
 

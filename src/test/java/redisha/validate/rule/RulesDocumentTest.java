@@ -14,8 +14,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import redisha.GoldenFile;
 import redisha.render.Templates;
+import redisha.support.GoldenFile;
 import redisha.validate.rule.api.ApiRules;
 import redisha.validate.rule.ha.HaRules;
 
