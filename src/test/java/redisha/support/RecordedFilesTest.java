@@ -26,8 +26,11 @@ class RecordedFilesTest {
             files.add(text.getKey(), text.getValue());
         }
 
-        assertThat(folder.resolve("3/plain.diff")).exists();
-        assertThat(folder.resolve("3/tls.diff.diff")).exists();
+        assertThat(folder.resolve("1/plain")).exists();
+        assertThat(folder.resolve("3/tls.diff"))
+                .as("2/tls is more like it, but is itself a difference")
+                .content()
+                .startsWith("--- 1/plain\n");
         assertThat(files.names()).containsExactlyElementsOf(texts.keySet());
         for (String name : texts.keySet()) {
             assertThat(files.read(name)).as(name).isEqualTo(texts.get(name));
