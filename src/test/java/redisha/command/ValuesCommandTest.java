@@ -50,6 +50,20 @@ class ValuesCommandTest {
                 .contains("\nredisPassword: hunter2\n");
     }
 
+    @Test
+    void origins_take_the_arguments_of_render_and_show_no_secret() {
+        String file = "redis:\n  config:\n    requirepass: hunter3\n";
+        String command = "values cache -n prod -f - --set replicas=5 --set redisPassword=hunter2 --origins";
+
+        assertThat(text(run(file, command.split(" "))).replaceAll(" +#", " #"))
+                .doesNotContain("hunter")
+                .contains(
+                        "\nreplicas: 5 # --set replicas=5\n",
+                        "\nredisPassword: \"********\" # --set redisPassword=***\n",
+                        "\nredis.config.requirepass: \"********\" # <stdin>:3:5\n",
+                        "\nauthKey: \"auth\" # default\n");
+    }
+
     private static byte[] run(String stdin, String... args) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();

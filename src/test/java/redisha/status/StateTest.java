@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redisha.manifest.Field;
+import redisha.support.CommandRun;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
 
@@ -33,6 +34,20 @@ class StateTest {
                     .as(cause.id())
                     .isSubsetOf(State.ALL.keySet())
                     .allMatch(effect -> State.ALL.get(effect).health().compareTo(cause.health()) <= 0);
+        }
+    }
+
+    @Test
+    void status_lists_each_state_with_its_explanation_and_its_fixes() {
+        CommandRun run = CommandRun.of("", "status", "--states");
+        String listed = run.output().replaceAll("\\s+", " ");
+
+        assertThat(run.exitCode()).as(run.errors()).isZero();
+        for (State state : State.ALL.values()) {
+            String entry =
+                    "%s: %s seen %s why %s".formatted(state.id(), state.state(), state.seen(), state.explanation());
+            String fixes = state.isFault() ? " fix " + String.join(" or ", state.fixes()) : "";
+            assertThat(listed).contains((entry + fixes).replaceAll("\\s+", " "));
         }
     }
 
