@@ -39,7 +39,8 @@ final class SourceText {
         }
         // Each of the files that cat joined may start with a byte order mark.
         this.text = text.substring(text.startsWith(BYTE_ORDER_MARK) ? 1 : 0).replace("\n" + BYTE_ORDER_MARK, "\n");
-        this.reader = new StreamReader(this.text);
+        refuseUnprintable();
+        this.reader = new TextReader(this.text);
     }
 
     /** Decodes UTF-8 or, where a byte order mark says so, UTF-16. */
@@ -131,14 +132,16 @@ final class SourceText {
                 Position.of(source), "larger than " + LIMIT / 1024 / 1024 + " MiB", "Split it into smaller files.");
     }
 
-    /** SnakeYAML fails at such a character too, but does not say in which line it is. */
-    void refuseUnprintable() {
-        for (int at = 0; at < text.length(); at++) {
-            int c = text.codePointAt(at);
-            if (!StreamReader.isPrintable(c)) {
-                throw unprintable(positionAfter(text.substring(0, at), source, linesBefore), c);
+    private void refuseUnprintable() {
+        char[] characters = text.toCharArray();
+        for (int at = 0; at < characters.length; at++) {
+            if (characters[at] < ' ' || characters[at] > '~') {
+                int c = text.codePointAt(at);
+                if (!StreamReader.isPrintable(c)) {
+                    throw unprintable(positionAfter(text.substring(0, at), source, linesBefore), c);
+                }
+                at += Character.charCount(c) - 1;
             }
-            at += Character.charCount(c) - 1;
         }
     }
 

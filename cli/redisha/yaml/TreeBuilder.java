@@ -53,16 +53,6 @@ final class TreeBuilder {
 
     /** Reads everything, so that one run reports all problems. Repeated keys alone are added to the list instead. */
     List<Tree> documents(List<RepeatedKey> repeated) {
-        try {
-            return read(repeated);
-        } catch (RuntimeException problem) {
-            // Such a character is reported in the place of what it may have caused.
-            text.refuseUnprintable();
-            throw problem;
-        }
-    }
-
-    private List<Tree> read(List<RepeatedKey> repeated) {
         List<Tree> documents = new ArrayList<>();
         next();
         while (!nextIs(Event.ID.StreamEnd)) {
