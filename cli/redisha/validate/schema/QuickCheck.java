@@ -83,21 +83,11 @@ public final class QuickCheck {
                 demand instanceof Tree.Sequence types
                         ? types.items().stream().anyMatch(type -> isOfType(text(type), tree))
                         : isOfType(text(demand), tree);
-            case "properties" ->
-                given(tree).stream().allMatch(entry -> {
-                    Tree property = ((Tree.Mapping) demand).get(entry.key());
-                    return property == null || passes(property, entry.value());
-                });
+            case "properties" -> !(tree instanceof Tree.Mapping map) || entriesPass(map, schema);
             case "additionalProperties" ->
-                given(tree).stream()
-                        .filter(entry -> !(schema.get("properties") instanceof Tree.Mapping known)
-                                || known.get(entry.key()) == null)
-                        .allMatch(entry -> passes(demand, entry.value()));
-            case "required" -> {
-                Set<String> keys = given(tree).stream().map(Tree.Entry::key).collect(Collectors.toSet());
-                yield !(tree instanceof Tree.Mapping)
-                        || list(demand).stream().allMatch(key -> keys.contains(text(key)));
-            }
+                schema.get("properties") != null || !(tree instanceof Tree.Mapping map) || entriesPass(map, schema);
+            case "required" ->
+                !(tree instanceof Tree.Mapping map) || list(demand).stream().allMatch(key -> isGiven(map.get(text(key))));
             case "items" ->
                 !(tree instanceof Tree.Sequence items) || items.items().stream().allMatch(item -> passes(demand, item));
             case "enum", "const" -> list(demand).stream().anyMatch(choice -> isSame(choice, tree));
@@ -123,12 +113,21 @@ public final class QuickCheck {
         };
     }
 
-    private List<Tree.Entry> given(Tree tree) {
-        return tree instanceof Tree.Mapping map
-                ? map.entries().values().stream()
-                        .filter(entry -> !forObjects || value(entry.value()) != null)
-                        .toList()
-                : List.of();
+    /** Holds each entry against its own schema, or else against that of all others. */
+    private boolean entriesPass(Tree.Mapping map, Tree.Mapping schema) {
+        Tree.Mapping properties = (Tree.Mapping) schema.get("properties");
+        for (Tree.Entry entry : map.entries().values()) {
+            Tree own = properties == null ? null : properties.get(entry.key());
+            Tree demand = own == null ? schema.get("additionalProperties") : own;
+            if (demand != null && isGiven(entry.value()) && !passes(demand, entry.value())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean isGiven(Tree tree) {
+        return tree != null && (!forObjects || value(tree) != null);
     }
 
     private static boolean isOfType(String type, Tree tree) {

@@ -101,7 +101,7 @@ final class EnvironmentRules {
                 .toList();
         for (int index = 0; index < names.size(); index++) {
             Field value = variables.get(index).at("value");
-            String shown = Secret.isName(names.get(index)) ? "" : Secret.hiddenIn(value.textOrEmpty());
+            String owner = names.get(index);
             List<String> earlier = names.subList(0, index);
             REFERENCE.matcher(value.textOrEmpty()).results().forEach(reference -> {
                 String name = reference.group(1);
@@ -114,6 +114,7 @@ final class EnvironmentRules {
                     findings.add(value, "$(" + name + ") is used before its definition");
                 } else if (container.at("envFrom").items().stream()
                         .noneMatch(source -> name.startsWith(source.at("prefix").textOrEmpty()))) {
+                    String shown = Secret.isName(owner) ? "" : Secret.hiddenIn(value.textOrEmpty());
                     String variable = shown.contains(reference.group()) ? reference.group() : "a $(...) in this secret";
                     findings.add(value, variable + " is not defined in this container");
                 }
