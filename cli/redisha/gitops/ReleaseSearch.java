@@ -51,7 +51,11 @@ public final class ReleaseSearch {
 
     public ReleaseSearch(WorkTree tree) {
         this.tree = tree;
-        tree.files().stream().filter(tree::isInput).forEach(this::addUnknown);
+        List.copyOf(tree.files()).parallelStream()
+                .filter(tree::isInput)
+                .map(file -> Map.entry(file, UnknownTools.in(file, tree)))
+                .toList()
+                .forEach(found -> addUnknown(found.getKey(), found.getValue()));
         if (anyHas(MAY_BE_OF_RELEASE)) {
             tree.addSurroundings();
             if (tree.files().stream().anyMatch(file -> file.endsWith(ArgoCd.PLUGIN_FILE)) || anyHas(OF_CHART)) {
@@ -88,8 +92,7 @@ public final class ReleaseSearch {
         releases.computeIfAbsent(release, key -> new LinkedHashSet<>()).add(declaration.overlay());
     }
 
-    private void addUnknown(Path file) {
-        List<Finding> found = UnknownTools.in(file, tree);
+    private void addUnknown(Path file, List<Finding> found) {
         unknown.addAll(found);
         // Broken YAML is still reported as that.
         if (!found.isEmpty()

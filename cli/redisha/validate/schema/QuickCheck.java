@@ -3,12 +3,10 @@ package redisha.validate.schema;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import redisha.finding.Finding;
 import redisha.yaml.Tree;
 
@@ -87,7 +85,8 @@ public final class QuickCheck {
             case "additionalProperties" ->
                 schema.get("properties") != null || !(tree instanceof Tree.Mapping map) || entriesPass(map, schema);
             case "required" ->
-                !(tree instanceof Tree.Mapping map) || list(demand).stream().allMatch(key -> isGiven(map.get(text(key))));
+                !(tree instanceof Tree.Mapping map)
+                        || list(demand).stream().allMatch(key -> isGiven(map.get(text(key))));
             case "items" ->
                 !(tree instanceof Tree.Sequence items) || items.items().stream().allMatch(item -> passes(demand, item));
             case "enum", "const" -> list(demand).stream().anyMatch(choice -> isSame(choice, tree));

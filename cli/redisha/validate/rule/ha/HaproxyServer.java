@@ -22,7 +22,7 @@ record HaproxyServer(HaproxySection section, HaproxyLine line) {
     private static final Pattern NAME = Pattern.compile("(?=.*[A-Za-z])[A-Za-z0-9._-]+");
 
     private static final Pattern SLOTS = Pattern.compile("(?:(\\d{1,4})-)?(\\d{1,4})");
-    private static final Pattern PREFIX = Pattern.compile("^([a-z0-9+]+@)?(_[\\w-]+\\._tcp\\.)?");
+    private static final Pattern PREFIX = Pattern.compile("([a-z0-9+]++@)?(_[\\w-]+\\._tcp\\.)?");
 
     /** The servers that a line declares: one, one for each slot of a template, or none. A socket in the pod is no member. */
     static Stream<HaproxyServer> of(HaproxySection section, HaproxyLine line) {
@@ -39,7 +39,9 @@ record HaproxyServer(HaproxySection section, HaproxyLine line) {
 
     /** With the port; without a family such as {@code ipv4@}, and without the start of an SRV name. */
     String address() {
-        return PREFIX.matcher(line.word(line.startsWith("server") ? 2 : 3)).replaceFirst("");
+        String word = line.word(line.startsWith("server") ? 2 : 3);
+        Matcher prefix = PREFIX.matcher(word);
+        return prefix.lookingAt() ? word.substring(prefix.end()) : word;
     }
 
     /** The name or address, without brackets and port. */

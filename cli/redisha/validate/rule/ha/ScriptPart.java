@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -59,7 +58,9 @@ record ScriptPart(Script script, String name, int start, ShellText shell) {
         Set<String> read = called.stream().map(ScriptPart::name).collect(Collectors.toSet());
         for (int next = 0; next < called.size(); next++) {
             for (String word : called.get(next).shell.answer(ScriptPart.class, ScriptPart::words)) {
-                named.addAll(Objects.requireNonNullElse(unnamed.remove(word), List.of()));
+                if (unnamed.containsKey(word)) {
+                    named.addAll(unnamed.remove(word));
+                }
             }
             for (Iterator<Integer> waiting = named.iterator(); waiting.hasNext(); ) {
                 ScriptPart part = parts.get(waiting.next());
