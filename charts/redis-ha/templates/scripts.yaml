@@ -10,5 +10,10 @@ kind: ConfigMap
     "labels" (include "redis-ha-2.0.0.merge" (list $.derived.labels.shared ($.Values.configmap.labels | default dict)) | fromJson)
     "annotations" (dict "kustomize.toolkit.fluxcd.io/substitute" "disabled")
     "namespace" $.derived.names.namespace) }}
-data: {{- include "redis-ha-2.0.0.yaml" $ofPurpose | nindent 2 }}
+data:
+  {{- range $name, $script := $ofPurpose }}
+    {{- $indented := replace "\n    \n" "\n\n" (replace "\n    \n" "\n\n" (replace "\n" "\n    " (trimSuffix "\n" $script))) }}
+  {{ $name }}: |
+    {{ $indented }}
+  {{- end }}
 {{- end }}
