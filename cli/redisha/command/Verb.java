@@ -162,10 +162,10 @@ enum Verb {
         if (args.length > 0 && args[0].equals(RENDER.word)) {
             boolean validates = !List.of(args).contains("--no-validate");
             CompletableFuture.runAsync(() -> {
+                Renderer.loadTemplates();
                 if (validates) {
                     Validation.loadRules();
                 }
-                Renderer.loadTemplates();
             });
         }
     }

@@ -3,6 +3,8 @@ package redisha.render;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import redisha.finding.UserError;
 import redisha.manifest.InstallOrder;
 import redisha.manifest.Manifest;
@@ -47,10 +49,17 @@ public final class Renderer {
      */
     public static final List<String> SCRIPTS = List.of("health-configmap", "scripts");
 
+    private static final Pattern INCLUDE = Pattern.compile("<#include \"(\\w+)");
+
     /** Starts FreeMarker and parses the templates that most releases need, so that another thread can do it in advance. */
     public static void loadTemplates() {
-        for (String name : List.of("index", "lib", "release")) {
-            Templates.load("checks/" + name);
+        Templates.load("checks/index");
+        Matcher subjects = INCLUDE.matcher(Templates.source("release/index.ftl"));
+        while (subjects.find()) {
+            Templates.load("release/" + subjects.group(1));
+        }
+        for (String name : List.of("checks/lib", "checks/release", "release/files", "release/restarts")) {
+            Templates.load(name);
         }
         for (String name : List.of("redis.conf", "sentinel.conf", "settings.sh", "haproxy.cfg")) {
             Templates.load("conf/" + name);
