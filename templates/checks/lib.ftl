@@ -36,6 +36,11 @@
   <@finding id, false, key, problem, facts.rules[id].remedy/>
 </#macro>
 
+<#-- Where DNS servers listen: 53, and behind the cluster's Service also a port that needs no privilege. -->
+<#function dnsPorts>
+  <#return [53, 1053, 5353, 8053]>
+</#function>
+
 <#-- A finding about a line of config or customConfig. -->
 <#macro ofLine id, isError, line, problem, fix>
   <@finding id, isError, line.key, line.label + problem, fix, line.at/>

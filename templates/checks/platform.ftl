@@ -82,7 +82,7 @@
   <#list policy.egress as rule>
     <#assign onlyDns = onlyDns && rule.ports?has_content>
     <#list rule.ports![] as port>
-      <#assign onlyDns = onlyDns && text((port.port)!"")?matches("53|1053|5353|8053")>
+      <#assign onlyDns = onlyDns && text((port.port)!"")?matches(c.dnsPorts()?join("|"))>
     </#list>
   </#list>
   <#if onlyDns && text(values.serviceMesh)?matches("istio|linkerd")>

@@ -184,7 +184,7 @@
     </#if>
     <#list rule.ports![] as entry>
       <#assign first = number(entry.port!0), last = number(entry.endPort!first)>
-      <#list [53, 1053, 5353, 8053] as port>
+      <#list c.dnsPorts() as port>
         <#if leadsOut && (first == 0 || first lte port && port lte last)>
           <#assign protocols += [text(entry.protocol!"TCP")]>
         </#if>

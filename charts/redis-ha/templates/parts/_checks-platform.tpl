@@ -6,7 +6,10 @@
   {{- range $rule := .policy.egress }}
     {{- $onlyDns = not (empty (and $onlyDns $rule.ports)) }}
     {{- range $port := $rule.ports | default list }}
-      {{- $onlyDns = and $onlyDns (regexMatch (printf "^(?:53|1053|5353|8053)$") (list (ternary "" $port.port (kindIs "invalid" $port.port)) | join "")) }}
+      {{- $onlyDns = and
+          $onlyDns
+          (regexMatch (printf "^(?:%v)$" (join "|" (list 53 1053 5353 8053))) (list
+            (ternary "" $port.port (kindIs "invalid" $port.port)) | join "")) }}
     {{- end }}
   {{- end }}
   {{- if and $onlyDns (regexMatch (printf "^(?:istio|linkerd)$") (.Values.serviceMesh | default "")) }}
