@@ -10,7 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import redisha.chart.translate.Translator;
+import redisha.model.Release;
 import redisha.render.Templates;
 
 /** Constructs of the subset at their edges, and what is outside of it. */
@@ -69,6 +71,15 @@ class TranslatorTest {
     void anything_else_fails_with_file_and_line(String template, String what) {
         assertThatThrownBy(() -> translator("first\n" + template).define("a.txt.ftl"))
                 .hasMessageStartingWith("templates/a.txt.ftl:2: " + what);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[=release.names.sever]", "<@derive into = release.names sever = 'a'/>"})
+    void a_member_that_the_record_lacks_fails_with_file_and_line(String template) {
+        Translator translator = new Translator(path -> template, null, Map.of("release", Release.class));
+
+        assertThatThrownBy(() -> translator.define("a.txt.ftl"))
+                .hasMessageStartingWith("templates/a.txt.ftl:1: 'sever', which the record lacks");
     }
 
     @Test
