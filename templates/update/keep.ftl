@@ -40,7 +40,7 @@
   </#if>
 
 <#elseif keepStage == "proxy" && release.hasHaproxy && !found.hasProxies>
-  <#-- HAProxy is on by default, but it is not added to a release whose clients could use it to do without a certificate. -->
+  <#-- HAProxy is on by default. But where Redis demands a certificate and HAProxy would not, adding it would let everybody in. -->
   <#assign demandsCertificate = release.redis.ports.dialledWithTls && release.redis.authClients && text(values.redis.authClients) != "optional">
   <#if demandsCertificate && release.haproxy.clientCa == "">
     <@keep "haproxy.enabled", false, "HAProxy would show its own certificate for clients that have none"/>

@@ -14,30 +14,31 @@
   {{- include "redis-ha-2.0.0.release-rollout.deriveStrategy" (dict "pods" .derived.haproxy.pods "given" (.Values.haproxy.deploymentStrategy | default dict)) }}
 {{- end }}
 {{ if and .derived.hasHaproxy (eq .Values.haproxy.replicas 1) }}
-  {{- $proxy := .Values.haproxy }}
+  {{- $given := .Values.haproxy }}
   {{- $proxies := .derived.haproxy.pods }}
   {{- $limits := "haproxy.deploymentStrategy.rollingUpdate" }}
   {{- $hasDefaultLimits := and
       (not (kindIs "invalid" ($proxies.updateStrategy.rollingUpdate | default dict).maxSurge))
       (not (include "redis-ha-2.0.0.isGiven" (list .chartContext (printf "%v.maxSurge" $limits)) | eq "true"))
       (not (include "redis-ha-2.0.0.isGiven" (list .chartContext (printf "%v.maxUnavailable" $limits)) | eq "true")) }}
-  {{- $additional := $proxy.additionalAffinities | default dict }}
-  {{- $dependsOnOtherPods := not (empty (or $proxy.affinity (omit $additional "nodeAffinity"))) }}
+  {{- $additional := $given.additionalAffinities | default dict }}
+  {{- $dependsOnOtherPods := not (empty (or $given.affinity (omit $additional "nodeAffinity"))) }}
   {{- $mustSpread := false }}
   {{- range $constraint := $proxies.spread }}
-    {{- $mustSpread = eq $constraint.whenUnsatisfiable "DoNotSchedule" }}
+    {{- $mustSpread = or $mustSpread (eq $constraint.whenUnsatisfiable "DoNotSchedule") }}
   {{- end }}
-  {{- $mayShareNode := and (not $proxy.hardAntiAffinity) (not $mustSpread) }}
+  {{- $mayShareNode := and (not $given.hardAntiAffinity) (not $mustSpread) }}
   {{- $membersAreApart := not (empty (and (gt .derived.replicas 1) .Values.hardAntiAffinity (not .Values.affinity))) }}
-  {{- $hasTheirTopology := eq ($proxy.topologyKey | default .Values.topologyKey) .Values.topologyKey }}
+  {{- $hasTheirTopology := eq ($given.topologyKey | default .Values.topologyKey) .Values.topologyKey }}
   {{- $hasTheirSelector := deepEqual $proxies.nodeSelector .derived.pods.nodeSelector }}
   {{- $hasTheirTolerations := true }}
   {{- range $toleration := .derived.pods.tolerations }}
     {{- $hasTheirTolerations = and $hasTheirTolerations (has $toleration $proxies.tolerations) }}
   {{- end }}
   {{- $hasTheirAffinity := deepEqual $additional (.Values.additionalAffinities | default dict) }}
-  {{- $hasTheirChoice := ternary (and $hasTheirAffinity (not $proxy.topologySpreadConstraints)) (or $hasTheirAffinity (not $additional)) $mustSpread }}
-  {{- $hasAnotherNode := and $membersAreApart $hasTheirTopology $hasTheirSelector $hasTheirTolerations $hasTheirChoice }}
+  {{- $spreadsAsTheyDo := and $hasTheirAffinity (not $given.topologySpreadConstraints) }}
+  {{- $mayUseTheirNodes := ternary $spreadsAsTheyDo (or $hasTheirAffinity (not $additional)) $mustSpread }}
+  {{- $hasAnotherNode := and $membersAreApart $hasTheirTopology $hasTheirSelector $hasTheirTolerations $mayUseTheirNodes }}
 {{ if and $hasDefaultLimits (not $dependsOnOtherPods) (or $mayShareNode $hasAnotherNode) }}
     {{- $_ := set $proxies "updateStrategy" (include "redis-ha-2.0.0.merge" (list
         $proxies.updateStrategy

@@ -65,7 +65,8 @@ record Code(String text, boolean compound, Shape shape) {
     Code member(Syntax place, String name) {
         Shape member = shape.below().apply(name);
         if (member == null) {
-            throw new Untranslatable(place, "'" + name + "', which the record lacks,");
+            throw new IllegalStateException(place.place() + ": '" + name
+                    + "' is no member of its record. Correct the name, or add it to the record.");
         }
         if (!name.matches("[A-Za-z_]\\w*")) {
             return call(member, "index", List.of(orEmptyMap(), string(name)));

@@ -79,7 +79,7 @@ class TranslatorTest {
         Translator translator = new Translator(path -> template, null, Map.of("release", Release.class));
 
         assertThatThrownBy(() -> translator.define("a.txt.ftl"))
-                .hasMessageStartingWith("templates/a.txt.ftl:1: 'sever', which the record lacks");
+                .hasMessageStartingWith("templates/a.txt.ftl:1: 'sever' is no member of its record");
     }
 
     @Test
