@@ -64,7 +64,7 @@
 <#-- Redis ignores the case of a name, and the default is written last. Two spellings of the user's own may be meant to add up. -->
 <#list texts(values.redis.config) as name, value>
   <#assign lower = name?lower_case, preset = text((values.redis.config[lower])!)>
-  <#if name != lower && preset != "" && preset != value && !lower?contains(".") && !c.changed("redis.config." + lower)
+  <#if name != lower && preset != "" && preset != text(value) && !lower?contains(".") && !c.changed("redis.config." + lower)
       && !on(values.redis.customConfig)>
     <@c.warning "directive-name", "redis.config." + name, "has capital letters, so it does not replace the default of " + c.shown(lower),
         "Write it in lower case."/>

@@ -172,7 +172,7 @@ spec:
           <@lib.image of={"repository": values.backup.image.repository, "tag": values.backup.image.tag, "pullPolicy": values.image.pullPolicy}/>
           </#if>
           command: [sh]
-          args: [-c, [=files.restore[source]]]
+          args: [-c, [=node(files.restore[source])]]
           env:
             <@lib.podNamespace/>
           <#if source == "s3">

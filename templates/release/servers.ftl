@@ -31,8 +31,9 @@
       </#list>
       <#assign arguments = rules?join(" ")>
     </#if>
-    <#assign blanksAtTheEnd = r"[ \t\x{1680}\x{2000}-\x{2006}\x{2008}-\x{200a}\x{2028}\x{2029}\x{205f}\x{3000}]+\z">
-    <@derive into = server configLines = server.configLines + [(start + " " + arguments)?replace(blanksAtTheEnd, "", "r")]/>
+    <#assign blanks = r" \t\x{1680}\x{2000}-\x{2006}\x{2008}-\x{200a}\x{2028}\x{2029}\x{205f}\x{3000}">
+    <#assign line = (start + " " + arguments)?replace("(^|[^" + blanks + "])[" + blanks + r"]+\z", "$1", "r")>
+    <@derive into = server configLines = server.configLines + [line]/>
   </#if>
 </#macro>
 

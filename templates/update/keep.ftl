@@ -19,8 +19,10 @@
 <#if keepStage == "logins" && found.byAnotherChart>
   <#assign hasPassword = found.variables?seq_contains("AUTH") || found.variables?seq_contains("AUTH_FILE")>
 
-  <#-- What another chart has installed without a password stays open, if the values name none. -->
-  <#if !hasPassword && on(values.auth) && !on(values.redisPassword) && evaluatedText("existingSecret") == "">
+  <#-- What another chart has installed without a password stays open, if the values name none.
+       An expression in existingSecret may come to nothing, which only a derived release shows. -->
+  <#assign namesNone = !on(values.redisPassword) && !on(values.existingSecret) || on(valueAt(release, "redis.password.awaited"))>
+  <#if !hasPassword && on(values.auth) && namesNone>
     <@keep "auth", false, found.byHelm?then("its clients", "the clients" + ofMembers) + " have no password"/>
   </#if>
 

@@ -157,7 +157,7 @@ spec:
               "Values" $.Values) }}
           {{- end }}
           command: [sh]
-          args: [-c, {{ index $.configFiles.restore $source | quote }}]
+          args: [-c, {{ include "redis-ha-2.0.0.json" (index $.configFiles.restore $source) }}]
           env:
             {{- include "redis-ha-2.0.0.lib.podNamespace" $ }}
           {{- if eq $source "s3" }}

@@ -1,6 +1,5 @@
 package redisha.render;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +20,7 @@ public final class Derivation {
      * @param errors receives the texts that cannot be evaluated
      */
     public static Release release(Target target, MergedValues values, List<Finding> errors) {
-        Questions questions = questions(target, values, errors);
+        Questions questions = new Questions(target, values, ChartHelpers.scope(target, values), errors);
         Map<String, Object> derived = new LinkedHashMap<>();
         derived.put("names", ChartHelpers.names(target, values));
         derived.put("madeBy", Project.VERSION);
@@ -42,14 +41,5 @@ public final class Derivation {
         members.put("values", model.get("values"));
         members.put("derived", derived);
         return Records.of(Release.class, members);
-    }
-
-    /** The variable {@code values} and the questions about it, for another template than those of the release. */
-    public static Map<String, Object> model(Target target, MergedValues values) {
-        return questions(target, values, new ArrayList<>()).model();
-    }
-
-    private static Questions questions(Target target, MergedValues values, List<Finding> errors) {
-        return new Questions(target, values, ChartHelpers.scope(target, values), errors);
     }
 }

@@ -11,7 +11,6 @@ import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.Selector;
 import redisha.model.Target;
-import redisha.render.Derivation;
 import redisha.render.Templates;
 import redisha.values.GivenValues;
 import redisha.values.SetOption;
@@ -69,10 +68,15 @@ public record KeptValues(Installed installed, Function<GivenValues, Wanted> rend
 
     /** The values with what this stage of the template keeps; empty if it keeps nothing. No stage keeps two values at once. */
     private Optional<GivenValues> keep(String stage, Found found, Wanted wanted, GivenValues given) {
-        Map<String, Object> model = Derivation.model(wanted.target(), given.merged());
-        model.put("release", wanted.release().derived());
-        model.put("found", found);
-        model.put("keepStage", stage);
+        Map<String, Object> model = Map.of(
+                "values",
+                given.merged().root().plain(),
+                "release",
+                wanted.release().derived(),
+                "found",
+                found,
+                "keepStage",
+                stage);
         for (List<?> kept : Templates.rows("update/keep", model)) {
             if (given.place((String) kept.get(0)).isEmpty()) {
                 notes.accept((String) kept.get(2));

@@ -170,7 +170,7 @@
   {{- if and
       (ne $name $lower)
       (ne $preset "")
-      (ne $preset $value)
+      (ne $preset (list $value | join ""))
       (not (contains "." $lower))
       (not (has (printf "redis.config.%v" $lower) $.input.changed))
       (not $.Values.redis.customConfig) }}

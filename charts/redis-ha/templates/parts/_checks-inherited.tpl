@@ -4,7 +4,8 @@
 {{- define "redis-ha-2.0.0.checks-inherited.choosesPool" }}
   {{- and
       (kindIs "map" (ternary "" .selector (kindIs "invalid" .selector)))
-      (gt (len (.selector | default dict)) (ternary 1 0 (not (empty (index (.selector | default dict) "kubernetes.io/os" | default ""))))) }}
+      (gt (len (.selector | default dict)) (ternary 1 0 (not (empty (ternary "" (index (.selector | default dict) "kubernetes.io/os")
+        (kindIs "invalid" (index (.selector | default dict) "kubernetes.io/os"))))))) }}
 {{- end }}
 
 {{- define "redis-ha-2.0.0.checks-inherited.ignored" }}

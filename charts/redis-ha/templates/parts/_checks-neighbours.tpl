@@ -28,17 +28,14 @@
 {{- end }}
 
 {{- define "redis-ha-2.0.0.checks-neighbours.namesConfigMap" }}
-  {{- has .derived.names.configMap (splitList "," (replace " " "" (.list | default ""))) }}
-{{- end }}
-
-{{- define "redis-ha-2.0.0.checks-neighbours.namesConfigMap.in.checks-neighbours" }}
   {{- has .derived.names.configMap (splitList "," (replace " " "" (list .list | join ""))) }}
 {{- end }}
 
 {{- define "redis-ha-2.0.0.checks-neighbours.reloader" }}
   {{- $ofWorkload := include "redis-ha-2.0.0.valueAt" (list .Values .workloadKey) | fromJsonArray | first | default dict }}
   {{- if not (include "redis-ha-2.0.0.checks-neighbours.namesConfigMap" (dict
-      "list" (index $ofWorkload "configmaps.exclude.reloader.stakater.com/reload" | default "")
+      "list" (ternary "" (index $ofWorkload "configmaps.exclude.reloader.stakater.com/reload")
+        (kindIs "invalid" (index $ofWorkload "configmaps.exclude.reloader.stakater.com/reload")))
       "derived" .derived) | eq "true") }}
     {{- range $name, $value := include "redis-ha-2.0.0.merge" (list
         (include "redis-ha-2.0.0.valueAt" (list .Values .podKey) | fromJsonArray | first | default dict)
@@ -47,8 +44,7 @@
           (and (regexMatch (printf "^(?:(configmap\\.)?reloader\\.stakater\\.com/auto)$") $name) (eq (lower (list $value | join "")) "true"))
           (and
             (eq $name "configmap.reloader.stakater.com/reload")
-            (include "redis-ha-2.0.0.checks-neighbours.namesConfigMap.in.checks-neighbours" (dict "list" $value "derived" $.derived) | eq
-              "true")) }}
+            (include "redis-ha-2.0.0.checks-neighbours.namesConfigMap" (dict "list" $value "derived" $.derived) | eq "true")) }}
         {{- include "redis-ha-2.0.0.checks-lib.warning" (dict
             "id" "reloader"
             "key"
@@ -136,7 +132,7 @@
   {{- $present := printf "|/etc/ssl/.*%v%v" (ternary "|/tls-certs/.*|/run/redisha/state/tls/.*" "" .derived.exporter.ssl)
       (ternary "|/script/script\\.lua" "" (not (empty .Values.exporter.script))) }}
   {{- range $name, $path := $options }}
-    {{- if and (regexMatch (printf "^(?:[\\w.-]+-file|script)$") $name) (not (regexMatch (printf "^(?:%v)$" $present) ($path | default ""))) }}
+    {{- if and (regexMatch (printf "^(?:[\\w.-]+-file|script)$") $name) (not (regexMatch (printf "^(?:%v)$" $present) (list $path | join ""))) }}
       {{- include "redis-ha-2.0.0.checks-neighbours.ofExporterImage" (dict
           "key" (printf "exporter.extraArgs.%v" (replace "." "\\." $name))
           "problem" "names a file that the exporter does not mount. Without it the exporter stops, and no member gets ready"
@@ -144,7 +140,7 @@
           "input" $.input) }}
     {{- end }}
   {{- end }}
-  {{- $address := index $options "web.listen-address" | default "" | default "" }}
+  {{- $address := list (ternary "" (index $options "web.listen-address") (kindIs "invalid" (index $options "web.listen-address"))) | join "" }}
   {{- if and (regexMatch (printf "^(?:.*:\\d+)$") $address) (not (hasSuffix (printf ":%v" (list .Values.exporter.port | join "")) $address)) }}
     {{- include "redis-ha-2.0.0.checks-lib.warning" (dict
         "id" "exporter-option"

@@ -143,7 +143,9 @@
     {{- $followsLoad := and
         (not $onlyCron)
         (not (not (kindIs "invalid" (index $ofScaler "autoscaling.keda.sh/paused-replicas"))))
-        (ne (lower (index $ofScaler "autoscaling.keda.sh/paused" | default "" | default "")) "true") }}
+        (ne (lower (list
+          (ternary "" (index $ofScaler "autoscaling.keda.sh/paused") (kindIs "invalid" (index $ofScaler "autoscaling.keda.sh/paused")))
+          | join "")) "true") }}
     {{- if and (gt $most 0) (or (ne (max $least 1) $members) (ne $most $members)) }}
       {{- include "redis-ha-2.0.0.checks-lib.gradedRule" (dict
           "id" "ha/members-scaled"
@@ -414,9 +416,12 @@
               (not (kindIs "invalid" (include "redis-ha-2.0.0.valueAt" (list $peer "ipBlock.cidr") | fromJsonArray | first)))
               (and
                 (not (kindIs "invalid" (include "redis-ha-2.0.0.valueAt" (list $peer "namespaceSelector") | fromJsonArray | first)))
-                (ne (index
-                  (include "redis-ha-2.0.0.valueAt" (list $peer "namespaceSelector.matchLabels") | fromJsonArray | first | default dict)
-                  "kubernetes.io/metadata.name" | default "" | default "") $.derived.names.namespace)))) }}
+                (ne (list
+                  (ternary "" (index
+                    (include "redis-ha-2.0.0.valueAt" (list $peer "namespaceSelector.matchLabels") | fromJsonArray | first | default dict)
+                    "kubernetes.io/metadata.name") (kindIs "invalid" (index
+                      (include "redis-ha-2.0.0.valueAt" (list $peer "namespaceSelector.matchLabels") | fromJsonArray | first | default dict)
+                      "kubernetes.io/metadata.name"))) | join "") $.derived.names.namespace)))) }}
     {{- end }}
     {{- if and $leadsOut (not $rule.ports) }}
       {{- $protocols = concat $protocols (list "UDP" "TCP") }}

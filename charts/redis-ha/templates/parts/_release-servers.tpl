@@ -29,8 +29,9 @@
       {{- end }}
       {{- $arguments = join " " $rules }}
     {{- end }}
-    {{- $blanksAtTheEnd := "[ \\t\\x{1680}\\x{2000}-\\x{2006}\\x{2008}-\\x{200a}\\x{2028}\\x{2029}\\x{205f}\\x{3000}]+\\z" }}
-    {{- $_ := set .server "configLines" (concat .server.configLines (list (regexReplaceAll $blanksAtTheEnd (printf "%v %v" .start $arguments) ""))) }}
+    {{- $blanks := " \\t\\x{1680}\\x{2000}-\\x{2006}\\x{2008}-\\x{200a}\\x{2028}\\x{2029}\\x{205f}\\x{3000}" }}
+    {{- $line := regexReplaceAll (printf "(^|[^%v])[%v]+\\z" $blanks $blanks) (printf "%v %v" .start $arguments) "$1" }}
+    {{- $_ := set .server "configLines" (concat .server.configLines (list $line)) }}
   {{- end }}
 {{- end }}
 

@@ -19,11 +19,10 @@
 {{- $ofMembers := printf " of StatefulSet %v" .found.name }}
 {{- if and (eq .keepStage "logins") .found.byAnotherChart }}
   {{- $hasPassword := or (has "AUTH" .found.variables) (has "AUTH_FILE" .found.variables) }}
-  {{- if and
-      (not $hasPassword)
-      .Values.auth
-      (not .Values.redisPassword)
-      (eq (include "redis-ha-2.0.0.evaluatedText" (list .chartContext "existingSecret")) "") }}
+  {{- $namesNone := not (empty (or
+      (and (not .Values.redisPassword) (not .Values.existingSecret))
+      (include "redis-ha-2.0.0.valueAt" (list .derived "redis.password.awaited") | fromJsonArray | first))) }}
+  {{- if and (not $hasPassword) .Values.auth $namesNone }}
     {{- include "redis-ha-2.0.0.update-keep.keep" (dict
         "key" "auth"
         "value" false

@@ -56,7 +56,8 @@ record Calls(Expressions expressions) {
             case "on" -> first.as(Shape.of(Kind.CONDITION));
             case "text" -> text(first);
             case "number" -> first.pipe(Kind.TEXT, "toString").pipe(Kind.NUMBER, "atoi");
-            case "texts" -> first.as(Shape.of(Kind.MAP, TEXT)).orElse(Code.call(Kind.MAP, "dict"));
+            // Helm leaves a number among them a number, so a template that compares one needs text() too.
+            case "texts" -> first.as(Shape.of(Kind.MAP)).orElse(Code.call(Kind.MAP, "dict"));
             case "valueAt" ->
                 Code.include("valueAt", Expressions.list(arguments))
                         .pipe(Kind.LIST, "fromJsonArray")

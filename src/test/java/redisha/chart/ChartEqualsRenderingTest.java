@@ -120,6 +120,15 @@ class ChartEqualsRenderingTest {
     }
 
     @Test
+    void for_a_setting_that_is_zero() {
+        Given given = Given.profile("recommended").with("redis.config.tcp-keepalive", 0);
+
+        Installation.assertSame(
+                chart.template("cache", "prod", Map.of("redis.config.tcp-keepalive", 0)),
+                given.render("cache", "prod"));
+    }
+
+    @Test
     void for_any_release_name() {
         RELEASES.forEach(release -> chart.assertRenders(Given.profile("recommended"), release));
     }
