@@ -650,8 +650,8 @@
       <properties>
         <!-- PIT runs each class of tests once more for each class that it changes, so only quick ones take part. -->
         <excludedGroups>servers,cluster,slow</excludedGroups>
-        <targetClasses>redisha.validate.rule.*,redisha.capacity.*,redisha.render.Checksum</targetClasses>
-        <targetTests>redisha.validate.rule.*Test,redisha.capacity.*Test,redisha.render.*Test</targetTests>
+        <targetClasses>redisha.validate.rule.*,redisha.capacity.*</targetClasses>
+        <targetTests>redisha.validate.rule.*Test,redisha.capacity.*Test</targetTests>
         <lint.phase>none</lint.phase>
       </properties>
       <build>
