@@ -283,7 +283,10 @@ written if it is another one. Switches are not in values.yaml, and count if they
 {{- define "redisha.closest" }}
   {{- $allowed := index . 2 }}
   {{- $best := "" }}
-  {{- range $known := index . 1 }}
+  {{- /* One search leaves the few words in which no more letters than that are foreign to the typed one. */}}
+  {{- $letters := first . | lower | replace "-" "" | replace "\n" "" | regexQuoteMeta | printf "[%s_-]*" }}
+  {{- $near := printf "(?im)^%s(.%s){0,%d}$" $letters $letters (int $allowed) }}
+  {{- range $known := regexFindAll $near (index . 1 | join "\n") -1 }}
     {{- $mistakes := include "redisha.distance" (list (first $) $known $allowed) | atoi }}
     {{- if le $mistakes $allowed }}
       {{- $best = $known }}

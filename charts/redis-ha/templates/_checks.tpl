@@ -263,7 +263,9 @@
 {{- define "redis-ha-2.0.0.closest" }}
   {{- $allowed := index . 2 }}
   {{- $best := "" }}
-  {{- range $known := index . 1 }}
+  {{- $letters := first . | lower | replace "-" "" | replace "\n" "" | regexQuoteMeta | printf "[%s_-]*" }}
+  {{- $near := printf "(?im)^%s(.%s){0,%d}$" $letters $letters (int $allowed) }}
+  {{- range $known := regexFindAll $near (index . 1 | join "\n") -1 }}
     {{- $mistakes := include "redis-ha-2.0.0.distance" (list (first $) $known $allowed) | atoi }}
     {{- if le $mistakes $allowed }}
       {{- $best = $known }}
