@@ -23,7 +23,10 @@
       <#if followsAll || !wellFormed || unknown && !c.mayHaveNewCommands() && closest(command, facts.commands, 1) != "">
         <#assign wrong = word?index + 1 - skipped>
       </#if>
-      <#assign before += word + " ">
+      <#-- Only what "followsAll" looks for is kept, since it is searched again for each pattern. -->
+      <#if word?matches(r"(?is)(reset|all|\(|.* ).*|[~&]\*")>
+        <#assign before += word + " ">
+      </#if>
     </#if>
   </#list>
   <#if wrong gt 0>

@@ -40,7 +40,9 @@
             (ne (include "redis-ha-2.0.0.closest" (list $command $.facts.commands 1)) "")) }}
         {{- $wrong = sub (add $wordIndex 1) $.skipped }}
       {{- end }}
-      {{- $before = printf "%v%v" $before (printf "%v " $word) }}
+      {{- if regexMatch (printf "^(?:(?is)(reset|all|\\(|.* ).*|[~&]\\*)$") $word }}
+        {{- $before = printf "%v%v" $before (printf "%v " $word) }}
+      {{- end }}
     {{- end }}
   {{- end }}
   {{- if gt $wrong 0 }}
