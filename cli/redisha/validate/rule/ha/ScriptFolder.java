@@ -95,11 +95,18 @@ final class ScriptFolder {
     }
 
     void reportCollisions() {
-        files.keySet().forEach(name -> original(name).ifPresent(original -> {
-            reportOtherCopies(name, original);
-            reportOverwritten(name, original);
-        }));
+        files.keySet().stream().filter(this::mayCollide).forEach(name -> original(name)
+                .ifPresent(original -> {
+                    reportOtherCopies(name, original);
+                    reportOverwritten(name, original);
+                }));
         workload.spec().allContainers().forEach(this::reportMounts);
+    }
+
+    /** A single file can only have overwritten a script, and then it lacks the heading. */
+    private boolean mayCollide(String name) {
+        List<Copy> copies = files.get(name);
+        return copies.size() > 1 || isInScripts(copies.get(0)) && !hasHeading(copies.get(0));
     }
 
     /**
