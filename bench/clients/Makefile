@@ -12,7 +12,7 @@ celery rq django channels: $(OUT)/frameworks
 spring redisson: java
 
 lint-python: python $(OUT)/linters
-	$(OUT)/linters/bin/ruff check --no-cache --line-length 140 --target-version py311 --select E,F,I,B,UP,C90 .
+	$(OUT)/linters/bin/ruff check --no-cache --line-length 140 --target-version py315 --select E,F,I,B,UP,C90 .
 	PYTHONPATH=$(OUT)/linters:$(OUT)/python python3 -m mypy --strict --cache-dir $(OUT)/mypy .
 
 # go vet has to compile go-redis, which takes a minute, so it runs only with the build.
