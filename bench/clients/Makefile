@@ -35,10 +35,11 @@ $(OUT)/python: requirements.txt
 $(OUT)/frameworks: frameworks.txt requirements.txt
 	$(PIP) $@ -r $<
 
+# TypeScript brings its compiler as an optional dependency, so these must not be omitted.
 $(OUT)/node_modules: package.json package-lock.json
 	mkdir -p $(OUT)
 	cp $^ $(OUT)
-	cd $(OUT) && npm ci --ignore-scripts --no-audit --no-fund --omit=optional
+	cd $(OUT) && npm ci --ignore-scripts --no-audit --no-fund
 
 $(OUT)/clients.js: clients.ts tsconfig.json $(OUT)/node_modules
 	cp clients.ts tsconfig.json $(OUT)
