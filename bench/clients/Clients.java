@@ -40,7 +40,7 @@ public final class Clients {
             record(name, start, result);
             try {
                 Thread.sleep(PAUSE_MS);
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 return;
             }
         }

@@ -30,12 +30,12 @@ public final class Frameworks {
         var start = StreamOffset.fromStart(KEY);
         listeners.receive(start, entry -> received("spring listener", entry.getValue()));
         listeners.register(
-                StreamReadRequest.builder(start).cancelOnError(error -> false).build(),
+                StreamReadRequest.builder(start).cancelOnError(_ -> false).build(),
                 entry -> received("spring+ listener", entry.getValue()));
         listeners.start();
         new Thread(() -> Clients.count("spring template", template.opsForValue()::increment)).start();
         var next = new AtomicLong(1);
-        Clients.count("spring producer", key -> {
+        Clients.count("spring producer", _ -> {
             template.opsForStream().add(KEY, Map.of("number", next.toString()));
             return next.getAndIncrement();
         });
@@ -54,7 +54,7 @@ public final class Frameworks {
                 .start();
         var lock = client.getLock(KEY);
         var rounds = new AtomicLong();
-        Clients.count("redisson lock", key -> {
+        Clients.count("redisson lock", _ -> {
             lock.lock();
             lock.unlock();
             return rounds.incrementAndGet();

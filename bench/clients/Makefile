@@ -54,5 +54,5 @@ $(OUT)/jars: pom.xml
 	mvn -q -B org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies -DoutputDirectory=$@
 
 $(OUT)/java: Clients.java Frameworks.java $(OUT)/jars
-	javac -Xlint:all,-classfile,-path -Werror -proc:none -cp '$(OUT)/jars/*' -d $@ $(filter %.java,$^)
+	javac --release 25 -Xlint:all,-classfile,-path -Werror -proc:none -cp '$(OUT)/jars/*' -d $@ $(filter %.java,$^)
 	touch $@
