@@ -18,8 +18,8 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <maven.compiler.release>17</maven.compiler.release>
-    <!-- Adds -Werror. The launcher keeps it only for JDK 17, so that a newer JDK with new warnings still builds. -->
+    <maven.compiler.release>25</maven.compiler.release>
+    <!-- Adds -Werror. The launcher keeps it only for JDK 25, so that a newer JDK with new warnings still builds. -->
     <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
     <!-- Without the profile of a suite, all tests run that need no Kubernetes cluster. CONTRIBUTING.md describes the suites. -->
     <excludedGroups>cluster</excludedGroups>
@@ -221,6 +221,28 @@
     </resources>
     <plugins>
       <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <executions>
+          <execution>
+            <id>versions</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>25</version>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-clean-plugin</artifactId>
         <version>3.5.0</version>
       </plugin>
@@ -245,7 +267,7 @@
         <version>3.6.1</version>
         <configuration>
           <!-- Without jna.encoding, helm-java would read Helm's output in the encoding of the locale. -->
-          <argLine>-Djna.encoding=UTF-8 -Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=${tests.jit} -Dcases=${cases} -Dredisha.fork=${surefire.forkNumber}</argLine>
+          <argLine>--enable-native-access=ALL-UNNAMED -Djna.encoding=UTF-8 -Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=${tests.jit} -Dcases=${cases} -Dredisha.fork=${surefire.forkNumber}</argLine>
           <failIfNoTests>true</failIfNoTests>
           <reportsDirectory>${project.build.directory}/${reports}</reportsDirectory>
           <!-- Surefire deletes this folder at its end. -->
@@ -504,6 +526,7 @@
                   <executable>${project.basedir}/dist/package</executable>
                   <arguments>
                     <argument>${project.version}</argument>
+                    <argument>${java.home}</argument>
                   </arguments>
                 </configuration>
               </execution>
@@ -671,6 +694,7 @@
               <!-- The options of Surefire have the number of a fork, which PIT does not know. -->
               <parseSurefireArgLine>false</parseSurefireArgLine>
               <jvmArgs>
+                <jvmArg>--enable-native-access=ALL-UNNAMED</jvmArg>
                 <jvmArg>-Djna.encoding=UTF-8</jvmArg>
                 <jvmArg>-XX:+UseSerialGC</jvmArg>
                 <jvmArg>-XX:TieredStopAtLevel=1</jvmArg>

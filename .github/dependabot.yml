@@ -12,7 +12,7 @@ updates:
       # Each of its versions in pom.xml stands for one version of Kubernetes.
       - dependency-name: io.kubernetes:client-java-api
   - package-ecosystem: github-actions
-    directory: /
+    directories: [/, /.github/java]
     schedule:
       interval: weekly
     groups:

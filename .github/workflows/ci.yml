@@ -37,11 +37,8 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: '17'
-          cache: maven
+      - uses: ./.github/java
+        with: {cache: maven}
       - name: The registries have the images
         run: |
           ./redisha render --profile ${{ matrix.profile }} -f .github/official-images.yaml | sed -n 's/^ *image: //p' | sort -u |
@@ -59,11 +56,8 @@ jobs:
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: '17'
-          cache: maven
+      - uses: ./.github/java
+        with: {cache: maven}
       - run: ./verify
   servers:
     strategy:
@@ -78,11 +72,8 @@ jobs:
     timeout-minutes: 180
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: '17'
-          cache: maven
+      - uses: ./.github/java
+        with: {cache: maven}
       - if: env.LONG == 'false'
         run: .github/verify-as-root servers -Dskip.${{ matrix.skip }} '-DexcludedGroups=long,${{ matrix.without }}' -Dcases=some "-Drotation=$(git rev-parse 'HEAD^{tree}')"
       - if: env.LONG == 'true'
@@ -100,11 +91,8 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: '17'
-          cache: maven
+      - uses: ./.github/java
+        with: {cache: maven}
       # Fails for an erased copy, a false report after ordinary events, and too many older winners or other false reports (docs/internals/copies.md).
       - run: .github/verify-as-root -Dtest=SimulatorTest -Dsteps=5000000 "-Dseed=${GITHUB_RUN_NUMBER}00000"
       - if: ${{ !cancelled() }}
@@ -124,11 +112,8 @@ jobs:
     timeout-minutes: 300
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: '17'
-          cache: maven
+      - uses: ./.github/java
+        with: {cache: maven}
       - run: kind create cluster --wait 3m --config .github/kind.yaml
       - if: env.LONG == 'false'
         run: .github/verify-as-root cluster -DexcludedGroups=long

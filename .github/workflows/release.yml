@@ -29,13 +29,10 @@ jobs:
         run: grep -Fx "  <version>${GITHUB_REF_NAME#v}</version>" pom.xml
       - name: The address of the project
         run: echo "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" >>templates/address.txt
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: '25'
+      - uses: ./.github/java
       - if: runner.os == 'Linux'
         run: sudo apt-get update && sudo apt-get install -y --no-install-recommends busybox man-db qemu-user
-      - run: mvn -B -ntp -Pdist -Dmaven.test.skip -Dmaven.compiler.failOnWarning=false package
+      - run: mvn -B -ntp -Pdist -Dmaven.test.skip package
       - run: sudo dist/check
       # All artifacts are downloaded into one folder at the same time, so no two may have a file of the same name.
       - if: matrix.system != 'ubuntu-24.04'

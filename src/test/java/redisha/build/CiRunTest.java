@@ -52,9 +52,6 @@ class CiRunTest {
         for (String awk : List.of("awk", "gawk", "mawk")) {
             Sandbox.executable(checkout.resolve("bin/" + awk), "echo " + awk + "\n");
         }
-        for (String version : List.of("17", "25")) {
-            Sandbox.executable(folder.resolve(version + "/bin/javac"), "echo javac " + version + ".0.1\n");
-        }
     }
 
     @Test
@@ -68,7 +65,7 @@ class CiRunTest {
                 .asString()
                 .endsWith("/quick");
         assertThat(results(outcome, "passed"))
-                .contains("quick", "slow", "servers", "pod", "clients", "jdk25", "dist", "workflows")
+                .contains("quick", "slow", "servers", "pod", "clients", "dist", "workflows")
                 .contains("long", "background");
         assertThat(results(outcome, "skipped")).containsExactlyInAnyOrder("contract", "cluster");
     }
@@ -188,7 +185,6 @@ class CiRunTest {
         "-Dgroups=back,    background",
         "make -C,          clients",
         "actionlint .git,  workflows",
-        "surefire:test,    jdk25",
         "-Pdist,           dist"
     })
     void a_failure_anywhere_fails_the_run_and_the_other_stages_still_run(String failing, String stage)
@@ -198,7 +194,7 @@ class CiRunTest {
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(results(outcome, "FAILED with exit code 7")).containsExactly(stage);
         assertThat(results(outcome, ""))
-                .contains("quick", "slow", "servers", "pod", "clients", "contract", "jdk25", "dist", "cluster");
+                .contains("quick", "slow", "servers", "pod", "clients", "contract", "dist", "cluster");
     }
 
     @Test
@@ -267,10 +263,6 @@ class CiRunTest {
         Map<String, String> variables = Map.of(
                 "PATH",
                 checkout.resolve("bin") + ":" + System.getenv("PATH"),
-                "JAVA17_HOME",
-                folder.resolve("17").toString(),
-                "JAVA25_HOME",
-                folder.resolve("25").toString(),
                 "CALLS",
                 folder.resolve("calls").toString(),
                 "ROTATION",

@@ -24,7 +24,6 @@ import redisha.support.Checkout;
 import redisha.support.Checkout.Outcome;
 
 /** {@code ./redisha} with a real Java: whatever lies around as an archive, the jar is what runs, and nothing else is said. */
-@Tag("java")
 @Tag("servers")
 class ClassArchiveTest {
     private static final Instant BUILT = Instant.parse("2026-01-01T00:00:00Z");
@@ -79,7 +78,7 @@ class ClassArchiveTest {
 
     private Path archive() throws IOException {
         try (Stream<Path> files = Files.list(jar.getParent())) {
-            return files.filter(file -> file.toString().matches(".*\\.(jsa|aot)"))
+            return files.filter(file -> file.toString().endsWith(".aot"))
                     .findFirst()
                     .orElseThrow();
         }
@@ -117,7 +116,7 @@ class ClassArchiveTest {
                 """
                         .formatted(saying));
         assertThat(ToolProvider.getSystemJavaCompiler()
-                        .run(null, null, null, "--release", "17", "-d", classes.toString(), source.toString()))
+                        .run(null, null, null, "-d", classes.toString(), source.toString()))
                 .isZero();
         Manifest manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");

@@ -25,7 +25,6 @@ import redisha.support.Sandbox.Shell;
 import redisha.support.YamlFile;
 
 /** What dist/ hands to kubectl, krew, Argo CD and shells, run as they would. What the build makes is seen by dist/check. */
-@Tag("java")
 @Tag("servers")
 class DistTest {
 

@@ -228,15 +228,13 @@ class LauncherTest {
     @ParameterizedTest
     @EnumSource
     void a_missing_java_is_reported(Shell shell) throws Exception {
-        assertRefused(
-                checkout(shell).without("java"), "no java on PATH", "apt-get install openjdk-17-jdk-headless maven");
+        assertRefused(checkout(shell).without("java"), "no java on PATH", "JDK 25 or newer");
     }
 
     @ParameterizedTest
     @EnumSource
     void a_missing_maven_is_reported(Shell shell) throws Exception {
-        assertRefused(
-                checkout(shell).without("mvn"), "no mvn on PATH", "apt-get install openjdk-17-jdk-headless maven");
+        assertRefused(checkout(shell).without("mvn"), "no mvn on PATH", "Maven 3.10 or newer");
     }
 
     @ParameterizedTest
@@ -251,20 +249,20 @@ class LauncherTest {
         Sandbox sandbox = checkout(shell);
         sandbox.run("redisha");
         Path old = sandbox.root().resolve("old");
-        Sandbox.executable(old.resolve("bin/java"), java("1.8", "/old"));
+        Sandbox.executable(old.resolve("bin/java"), java("21", "/old"));
 
         assertRefused(
                 sandbox.set("JAVA_HOME", old.toString()),
-                old + "/bin/java is Java 1.8; redisha needs 17 or newer",
-                "apk");
+                old + "/bin/java is Java 21; redisha needs 25 or newer",
+                "adoptium.net");
     }
 
     @ParameterizedTest
     @EnumSource
     void a_java_without_compiler_cannot_build(Shell shell) throws Exception {
-        Sandbox sandbox = checkout(shell).program("java", java("21", "/jre"));
+        Sandbox sandbox = checkout(shell).program("java", java("25", "/jre"));
 
-        assertRefused(sandbox, "/jre has no compiler", "apt-get install");
+        assertRefused(sandbox, "/jre has no compiler", "Install a JDK");
     }
 
     @ParameterizedTest
@@ -299,14 +297,8 @@ class LauncherTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "DASH, 17, -XX:SharedArchiveFile=, jsa",
-        "BUSYBOX, 24, -XX:SharedArchiveFile=, jsa",
-        "DASH, 25, -XX:AOTCache=, aot",
-        "BUSYBOX, 30, -XX:AOTCache=, aot"
-    })
-    void the_first_run_writes_a_class_archive_that_later_runs_use(Shell shell, String java, String option, String kind)
-            throws Exception {
+    @CsvSource({"DASH, 25", "BUSYBOX, 30"})
+    void the_first_run_writes_a_class_archive_that_later_runs_use(Shell shell, String java) throws Exception {
         Sandbox sandbox = checkout(shell).program("java", java(java, jdk()));
 
         assertThat(sandbox.run("redisha", "a")).isEqualTo(new Outcome(7, "[a]", FIRST_BUILD));
@@ -314,7 +306,7 @@ class LauncherTest {
 
         assertThat(archivesWritten(sandbox)).isEqualTo(1);
         assertThat(options(sandbox))
-                .startsWith(option + sandbox.root() + "/target/launcher/" + java + ".0.1+2." + kind)
+                .startsWith("-XX:AOTCache=" + sandbox.root() + "/target/launcher/" + java + ".0.1+2.aot")
                 .contains("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
     }
 
@@ -327,7 +319,7 @@ class LauncherTest {
 
         assertThat(sandbox.run("redisha")).isEqualTo(new Outcome(7, "", ""));
         assertThat(archivesWritten(sandbox)).isEqualTo(2);
-        assertThat(options(sandbox)).anyMatch(option -> option.startsWith("-XX:SharedArchiveFile="));
+        assertThat(options(sandbox)).anyMatch(option -> option.startsWith("-XX:AOTCache="));
     }
 
     /** An update puts another JDK into the same place. */
@@ -336,12 +328,12 @@ class LauncherTest {
     void a_new_jdk_gets_a_new_archive(Shell shell) throws Exception {
         Sandbox sandbox = checkout(shell).file("jdk/lib/modules", "");
         sandbox.run("redisha");
-        sandbox.program("java", java("21", jdk()));
+        sandbox.program("java", java("26", jdk()));
         aSecondAfterBuild(sandbox, "jdk/lib/modules");
 
         assertThat(sandbox.run("redisha")).isEqualTo(new Outcome(7, "", ""));
         assertThat(archivesWritten(sandbox)).isEqualTo(2);
-        assertThat(options(sandbox).get(0)).endsWith("/21.0.1+2.jsa");
+        assertThat(options(sandbox).get(0)).endsWith("/26.0.1+2.aot");
     }
 
     /** A run that reaches no cluster loads few of the classes. */
@@ -356,7 +348,7 @@ class LauncherTest {
 
         sandbox.file("the archive", "x".repeat(20_000_000));
         sandbox.run("redisha", "status");
-        aSecondAfterBuild(sandbox, "target/launcher/17.0.1+2.status.recording");
+        aSecondAfterBuild(sandbox, "target/launcher/25.0.1+2.status.recording");
         sandbox.run("redisha", "status");
 
         assertThat(archivesWritten(sandbox)).isEqualTo(4);
@@ -366,7 +358,7 @@ class LauncherTest {
     @ParameterizedTest
     @EnumSource
     void status_records_again_if_java_refuses_its_recording(Shell shell) throws Exception {
-        String recording = "target/launcher/17.0.1+2.status.recording";
+        String recording = "target/launcher/25.0.1+2.status.recording";
         Sandbox sandbox = checkout(shell);
         sandbox.run("redisha", "status");
         aSecondAfterBuild(sandbox.file(recording, "x".repeat(20_000_000)), recording);
@@ -375,7 +367,7 @@ class LauncherTest {
         sandbox.run("redisha", "status");
 
         assertThat(archivesWritten(sandbox)).isEqualTo(2);
-        assertThat(sandbox.root().resolve("target/launcher/17.0.1+2.status.jsa"))
+        assertThat(sandbox.root().resolve("target/launcher/25.0.1+2.status.jsa"))
                 .isEmptyFile();
     }
 
@@ -512,7 +504,7 @@ class LauncherTest {
                 .file("cli/A.java", "")
                 .program("mvn", MAVEN)
                 .file("the archive", "archive")
-                .program("java", java("17", jdk()));
+                .program("java", java("25", jdk()));
     }
 
     /** A java that reports its version, writes archives, or prints arguments and input and exits with 7. */
@@ -526,10 +518,6 @@ class LauncherTest {
                 fi
                 for word; do
                     case $word in
-                        -XX:DumpLoadedClassList=*) exec touch "${word#*=}" ;;
-                        -XX:SharedClassListFile=*) test -e "${word#*=}" || exit
-                            echo written >>"$SANDBOX/archives"
-                            exec cp "$SANDBOX/the archive" "${3#*=}" ;;
                         -XX:ArchiveClassesAtExit=* | -XX:AOTCacheOutput=*)
                             echo written >>"$SANDBOX/archives"
                             echo noise; echo noise >&2

@@ -154,7 +154,7 @@ class VerifyTest {
             -Dtest=GoldenTest              | false | -Dtest=GoldenTest
             -Dtest=GoldenTest,GuardTest#a  | true  | -Dtest=GoldenTest,GuardTest#a
             -Dtest=redisha.pod.Gua*        | true  | -Dtest=redisha.pod.Gua*
-            -Dgroups=java                  | true  | -Dgroups=java
+            -Dgroups=slow                  | true  | -Dgroups=slow
             servers                        | true  | -Pservers
             servers -Dtest=GoldenTest      | true  | -Dtest=GoldenTest
             all                            | true  | -Pquick -Dbuilt; -Pservers -Dbuilt

@@ -16,11 +16,9 @@ import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redisha.chart.ChartFiles.ChartArchive;
 
-@Tag("java")
 class ChartArchiveTest {
 
     @Test

@@ -39,7 +39,6 @@ import redisha.redis.ClientTls;
 import redisha.redis.RedisAccess;
 
 /** What an API server with TLS receives for each setting of a kubeconfig. It rejects the token {@code expired}. */
-@Tag("java")
 @Tag("slow")
 class KubeconfigLoginTest {
     private static final String PLUGIN = "exec: {apiVersion: client.authentication.k8s.io/v1, command: ./login%s}";

@@ -19,7 +19,6 @@ import java.util.Random;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +28,6 @@ import redisha.cluster.NamespaceClient.Kind;
 import redisha.cluster.NamespaceClient.Output;
 import redisha.manifest.Manifest;
 
-@Tag("java")
 class NamespaceClientTest {
     private static final int MILLIS = 60_000;
     private static final String RETRIES = "kubernetes.request.retry.backoffLimit";

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +28,6 @@ import redisha.support.GoldenRun;
  * Everything else is input. {@code mvn test -Dtest=GoldenTest -Dgolden.update=true} writes {@code output.txt} anew; read
  * the difference before you commit it.
  */
-@Tag("java")
 class GoldenTest {
     private static final Path GOLDEN = Path.of("src/test/resources/golden");
 

@@ -18,7 +18,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redisha.support.Checkout;
 
 /** How long a start takes depends on the machine; which libraries it loads does not. */
-@Tag("java")
 @Tag("slow")
 class StartTest {
     private static final String MANIFEST =

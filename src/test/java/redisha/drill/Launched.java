@@ -27,12 +27,8 @@ final class Launched {
     }
 
     static Launched redisha(Path folder, String... arguments) throws IOException {
-        return redisha(Path.of(System.getProperty("java.home")), folder, arguments);
-    }
-
-    static Launched redisha(Path javaHome, Path folder, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
-                javaHome.resolve("bin/java").toString(),
+                Path.of(System.getProperty("java.home"), "bin/java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-cp",

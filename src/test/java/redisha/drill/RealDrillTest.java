@@ -28,10 +28,6 @@ class RealDrillTest {
     /** Without a limit on pauses, a busy machine has no run made twice. */
     private static final String DRILL = "drill --seed 7 --max-outage 1000s --timelines timelines ";
 
-    /** The Java of the release archives, if it is named. Other drills run on the Java of the tests, so none has to run twice. */
-    private static final Path JAVA_HOME =
-            Path.of(System.getenv().getOrDefault("JAVA25_HOME", System.getProperty("java.home")));
-
     @TempDir
     private static Path folder;
 
@@ -58,7 +54,7 @@ class RealDrillTest {
     }
 
     private static Launched launch(String options) throws IOException {
-        return Launched.redisha(JAVA_HOME, folder, (DRILL + options).split(" "));
+        return Launched.redisha(folder, (DRILL + options).split(" "));
     }
 
     @Test

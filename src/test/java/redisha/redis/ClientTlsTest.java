@@ -9,14 +9,12 @@ import java.security.PrivateKey;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redisha.drill.load.Fixtures;
 import redisha.finding.UserError;
 
-@Tag("java")
 class ClientTlsTest {
     /** Of an RSA key of 2048 bits: what PKCS #8 puts before PKCS #1. */
     private static final int ENVELOPE = 26;

@@ -68,7 +68,6 @@ class RedisClientTest {
         }
     }
 
-    @Tag("java")
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -35,7 +35,6 @@ import redisha.finding.UserError;
 import redisha.manifest.ManifestReader;
 
 /** The live path over real HTTP. */
-@Tag("java")
 @Tag("slow")
 class LiveClusterTest {
     private static final String TOKEN = "a-token-that-nobody-may-see";

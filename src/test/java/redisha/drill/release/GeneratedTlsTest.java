@@ -18,12 +18,10 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("java")
 class GeneratedTlsTest {
     private static final List<String> NAMES = List.of("localhost", "redis-ha.default.svc.cluster.local");
 

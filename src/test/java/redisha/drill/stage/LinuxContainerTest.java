@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redisha.support.Await;
 
-@Tag("java")
 @InNamespaces
 @Tag("servers")
 class LinuxContainerTest {

@@ -26,7 +26,6 @@ import redisha.support.Await;
 import redisha.support.Programs;
 
 /** Whatever happens to the program that started it, nothing is left of a stage. */
-@Tag("java")
 @Tag("servers")
 class NamespacesTest {
     private static int started;
