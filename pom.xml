@@ -36,15 +36,15 @@
     <picocli.version>4.7.7</picocli.version>
     <freemarker.version>2.3.35</freemarker.version>
     <snakeyaml.version>2.7</snakeyaml.version>
-    <jackson.version>2.21.8</jackson.version>
-    <json-schema-validator.version>2.0.8</json-schema-validator.version>
+    <jackson.version>3.3.1</jackson.version>
+    <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <kubernetes-client.version>7.8.0</kubernetes-client.version>
+    <kubernetes-client.version>8.0.0</kubernetes-client.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <jedis.version>8.0.2</jedis.version>
-    <junit.version>5.14.4</junit.version>
+    <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <helm-java.version>0.0.21</helm-java.version>
     <java-sarif.version>2.0</java-sarif.version>
   </properties>
@@ -52,7 +52,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency>
-        <groupId>com.fasterxml.jackson</groupId>
+        <groupId>tools.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>
         <type>pom</type>
@@ -83,11 +83,11 @@
       <version>${snakeyaml.version}</version>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
@@ -96,7 +96,7 @@
       <version>${json-schema-validator.version}</version>
       <exclusions>
         <exclusion>
-          <groupId>com.fasterxml.jackson.dataformat</groupId>
+          <groupId>tools.jackson.dataformat</groupId>
           <artifactId>jackson-dataformat-yaml</artifactId>
         </exclusion>
       </exclusions>
@@ -109,7 +109,7 @@
       <exclusions>
         <exclusion>
           <groupId>io.fabric8</groupId>
-          <artifactId>kubernetes-httpclient-vertx</artifactId>
+          <artifactId>kubernetes-httpclient-vertx-5</artifactId>
         </exclusion>
       </exclusions>
     </dependency>
@@ -264,7 +264,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <!-- Without jna.encoding, helm-java would read Helm's output in the encoding of the locale. -->
           <argLine>--enable-native-access=ALL-UNNAMED -Djna.encoding=UTF-8 -Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=${tests.jit} -Dcases=${cases} -Dredisha.fork=${surefire.forkNumber}</argLine>
@@ -408,7 +408,7 @@
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <version>2.46.1</version>
+            <version>3.12.0</version>
             <configuration>
               <java>
                 <includes>
@@ -418,6 +418,7 @@
                   <include>bench/**/*.java</include>
                 </includes>
                 <palantirJavaFormat>
+                  <!-- Its version is part of the style: the latest one would lay out hundreds of files anew. -->
                   <version>2.74.0</version>
                 </palantirJavaFormat>
                 <removeUnusedImports/>
@@ -439,7 +440,7 @@
               <dependency>
                 <groupId>com.puppycrawl.tools</groupId>
                 <artifactId>checkstyle</artifactId>
-                <version>10.26.1</version>
+                <version>14.6.0</version>
               </dependency>
             </dependencies>
             <configuration>
@@ -493,7 +494,7 @@
           <plugin>
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>
-            <version>2.9.1</version>
+            <version>2.9.3</version>
             <executions>
               <execution>
                 <id>dist-sbom</id>
@@ -514,7 +515,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
-            <version>3.6.3</version>
+            <version>3.8.1</version>
             <executions>
               <execution>
                 <id>dist-package</id>
@@ -682,7 +683,7 @@
           <plugin>
             <groupId>org.pitest</groupId>
             <artifactId>pitest-maven</artifactId>
-            <version>1.20.4</version>
+            <version>1.30.2</version>
             <dependencies>
               <dependency>
                 <groupId>org.pitest</groupId>
@@ -773,19 +774,19 @@
                     <artifactItem>
                       <groupId>io.kubernetes</groupId>
                       <artifactId>client-java-api</artifactId>
-                      <version>27.0.0</version>
+                      <version>27.0.1</version>
                       <outputDirectory>${schemas.models}/kubernetes/1.36</outputDirectory>
                     </artifactItem>
                     <artifactItem>
                       <groupId>com.google.code.gson</groupId>
                       <artifactId>gson</artifactId>
-                      <version>2.13.2</version>
+                      <version>2.15.0</version>
                       <outputDirectory>${schemas.models}/libraries</outputDirectory>
                     </artifactItem>
                     <artifactItem>
                       <groupId>io.swagger</groupId>
                       <artifactId>swagger-annotations</artifactId>
-                      <version>1.6.16</version>
+                      <version>1.6.17</version>
                       <outputDirectory>${schemas.models}/libraries</outputDirectory>
                     </artifactItem>
                     <artifactItem>
@@ -797,19 +798,19 @@
                     <artifactItem>
                       <groupId>io.fabric8</groupId>
                       <artifactId>openshift-model-monitoring</artifactId>
-                      <version>7.7.0</version>
+                      <version>8.0.0</version>
                       <outputDirectory>${schemas.models}/monitoring</outputDirectory>
                     </artifactItem>
                     <artifactItem>
                       <groupId>io.fabric8</groupId>
                       <artifactId>kubernetes-model-core</artifactId>
-                      <version>7.7.0</version>
+                      <version>8.0.0</version>
                       <outputDirectory>${schemas.models}/monitoring</outputDirectory>
                     </artifactItem>
                     <artifactItem>
                       <groupId>io.fabric8</groupId>
                       <artifactId>kubernetes-model-common</artifactId>
-                      <version>7.7.0</version>
+                      <version>8.0.0</version>
                       <outputDirectory>${schemas.models}/monitoring</outputDirectory>
                     </artifactItem>
                     <artifactItem>
@@ -825,7 +826,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
-            <version>3.6.1</version>
+            <version>3.9.1</version>
             <executions>
               <execution>
                 <id>schema-generator</id>

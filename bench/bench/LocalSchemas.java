@@ -1,14 +1,14 @@
 package bench;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The schemas that redisha ships, as kubeconform wants them: one file per kind. */
 final class LocalSchemas {
@@ -29,8 +29,8 @@ final class LocalSchemas {
             }
             for (Map.Entry<String, JsonNode> definition : definitions.properties()) {
                 JsonNode properties = definition.getValue().path("properties");
-                String version = properties.path("apiVersion").path("const").asText();
-                String kind = properties.path("kind").path("const").asText();
+                String version = properties.path("apiVersion").path("const").asString();
+                String kind = properties.path("kind").path("const").asString();
                 if (!version.isEmpty()) {
                     ObjectNode schema = JSON.createObjectNode();
                     schema.put("$schema", "https://json-schema.org/draft/2020-12/schema");

@@ -1,12 +1,5 @@
 package redisha.cluster;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import com.fasterxml.jackson.core.io.JsonEOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -20,15 +13,23 @@ import redisha.finding.UserError;
 import redisha.manifest.Manifest;
 import redisha.manifest.ObjectList;
 import redisha.yaml.Tree;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Reads objects from JSON one after the other, so that a cluster of any size fits into memory: each item of a list is
  * handed on before the next is read.
  */
 final class JsonObjects {
-    /** Names in {@code managedFields} differ from object to object; interning them for the whole JVM would be slow. */
+    /** Names in {@code managedFields} differ from object to object, so the table of names may overflow. */
     private static final JsonFactory JSON = JsonFactory.builder()
-            .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
             .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
             .build();
 
@@ -67,14 +68,16 @@ final class JsonObjects {
      */
     static void read(String source, InputStream in, Consumer<Manifest> objects, Set<String> skipped)
             throws IOException {
-        try (JsonParser json = JSON.createParser(in)) {
+        try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), in)) {
             new JsonObjects(source, objects, skipped, json).documents();
-        } catch (JsonProcessingException e) {
+        } catch (JacksonIOException e) {
+            throw e.getCause();
+        } catch (JacksonException e) {
             throw fault(source, e);
         }
     }
 
-    private void documents() throws IOException {
+    private void documents() {
         while (json.nextToken() != null) {
             if (json.currentToken() == JsonToken.START_OBJECT) {
                 add(object());
@@ -89,7 +92,7 @@ final class JsonObjects {
     }
 
     /** An object without its items, which have been handed on; those that need the kind of their list come last. */
-    private Tree.Mapping object() throws IOException {
+    private Tree.Mapping object() {
         Position where = where(source, json.currentTokenLocation());
         Map<String, Tree.Entry> fields = new LinkedHashMap<>();
         List<Tree.Mapping> waiting = new ArrayList<>();
@@ -112,7 +115,7 @@ final class JsonObjects {
         return object;
     }
 
-    private void items(Consumer<Tree.Mapping> consumer) throws IOException {
+    private void items(Consumer<Tree.Mapping> consumer) {
         while (json.nextToken() != JsonToken.END_ARRAY) {
             if (json.currentToken() == JsonToken.START_OBJECT) {
                 consumer.accept(object());
@@ -122,7 +125,7 @@ final class JsonObjects {
         }
     }
 
-    private void put(String field, Map<String, Tree.Entry> fields, Position where) throws IOException {
+    private void put(String field, Map<String, Tree.Entry> fields, Position where) {
         // A label may have one of these names; its value is a text.
         if (json.currentToken().isStructStart() && skipped.contains(field)) {
             json.skipChildren();
@@ -132,7 +135,7 @@ final class JsonObjects {
     }
 
     /** @param where of the whole object */
-    private Tree value(Position where) throws IOException {
+    private Tree value(Position where) {
         return switch (json.currentToken()) {
             case START_OBJECT -> {
                 Map<String, Tree.Entry> fields = new LinkedHashMap<>();
@@ -150,7 +153,7 @@ final class JsonObjects {
                 }
                 yield new Tree.Sequence(items, where);
             }
-            case VALUE_STRING -> Tree.of(json.getText(), where);
+            case VALUE_STRING -> Tree.of(json.getString(), where);
             case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> Tree.of(json.getNumberValue(), where);
             case VALUE_TRUE -> Tree.of(true, where);
             case VALUE_FALSE -> Tree.of(false, where);
@@ -158,11 +161,11 @@ final class JsonObjects {
         };
     }
 
-    private static Position where(String source, JsonLocation place) {
+    private static Position where(String source, TokenStreamLocation place) {
         return new Position(source, place.getLineNr(), place.getColumnNr());
     }
 
-    private static UserError fault(String source, JsonProcessingException e) {
+    private static UserError fault(String source, JacksonException e) {
         if (e instanceof StreamConstraintsException) {
             boolean deep = e.getOriginalMessage().contains("nesting depth");
             return new UserError(
@@ -172,9 +175,9 @@ final class JsonObjects {
                                     : ": a name, text or number in the JSON is too long"),
                     "Give what kubectl prints with '-o json'.");
         }
-        JsonLocation place = e.getLocation();
+        TokenStreamLocation place = e.getLocation();
         String offset = " (byte " + place.getByteOffset() + ")";
-        return e instanceof JsonEOFException
+        return e instanceof UnexpectedEndOfInputException
                 ? new UserError(
                         where(source, place) + ": the JSON ends in the middle" + offset,
                         "It was cut off, or kubectl failed while it wrote; make it anew.")

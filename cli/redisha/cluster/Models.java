@@ -1,6 +1,5 @@
 package redisha.cluster;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.ByteArrayInputStream;
@@ -13,6 +12,7 @@ import redisha.finding.UserError;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.yaml.JsonWriter;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Converts between manifests, which redisha reads, and the model classes of the Kubernetes client, which it writes. */
 public final class Models {
@@ -56,7 +56,7 @@ public final class Models {
 
     private static ObjectNode difference(ObjectNode before, ObjectNode after) {
         ObjectNode patch = after.objectNode();
-        before.fieldNames().forEachRemaining(patch::putNull);
+        before.propertyNames().forEach(patch::putNull);
         after.forEachEntry((name, value) -> {
             if (value.equals(before.get(name))) {
                 patch.remove(name);

@@ -1,12 +1,6 @@
 package redisha.report;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Collection;
@@ -16,10 +10,23 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import redisha.capacity.schedule.PodPlacement;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.PrettyPrinter;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
 
 /** JSON with two blanks of indentation and a line feed at the end, the same on every system. */
 public final class Json {
     private static final DefaultIndenter INDENT = new DefaultIndenter("  ", "\n");
+
+    private static final ObjectWriteContext INDENTED = new ObjectWriteContext.Base() {
+        @Override
+        public PrettyPrinter getPrettyPrinter() {
+            return new DefaultPrettyPrinter().withObjectIndenter(INDENT).withArrayIndenter(INDENT);
+        }
+    };
 
     private Json() {}
 
@@ -43,40 +50,35 @@ public final class Json {
      */
     public static String write(Object value) {
         StringWriter out = new StringWriter();
-        try (JsonGenerator json = new JsonFactory().createGenerator(out)) {
-            json.setPrettyPrinter(
-                    new DefaultPrettyPrinter().withObjectIndenter(INDENT).withArrayIndenter(INDENT));
+        try (JsonGenerator json = new JsonFactory().createGenerator(INDENTED, out)) {
             write(json, value);
-        } catch (IOException e) {
-            throw new UncheckedIOException("a string takes everything", e);
         }
         return out.append('\n').toString();
     }
 
-    private static void write(JsonGenerator json, Object value) throws IOException {
-        if (value instanceof Map<?, ?> object) {
-            json.writeStartObject();
-            for (Map.Entry<?, ?> entry : object.entrySet()) {
-                json.writeFieldName((String) entry.getKey());
-                write(json, entry.getValue());
+    private static void write(JsonGenerator json, Object value) {
+        switch (value) {
+            case null -> json.writeNull();
+            case Map<?, ?> object -> {
+                json.writeStartObject();
+                object.forEach((key, entry) -> write(json.writeName((String) key), entry));
+                json.writeEndObject();
             }
-            json.writeEndObject();
-        } else if (value instanceof Collection<?> array) {
-            json.writeStartArray();
-            for (Object item : array) {
-                write(json, item);
+            case Collection<?> array -> {
+                json.writeStartArray();
+                array.forEach(item -> write(json, item));
+                json.writeEndArray();
             }
-            json.writeEndArray();
-        } else if (value instanceof PodPlacement placement) {
-            write(json, CapacityJson.placement(placement));
-        } else if (value instanceof Record record) {
-            write(json, components(record));
-        } else if (value instanceof int[] numbers) {
-            json.writeRawValue(Arrays.toString(numbers).replace(" ", ""));
-        } else if (value instanceof Enum<?> word) {
-            json.writeString(word.name().toLowerCase(Locale.ROOT));
-        } else {
-            json.writeObject(value);
+            case PodPlacement placement -> write(json, CapacityJson.placement(placement));
+            case Record record -> write(json, components(record));
+            case int[] numbers -> json.writeRawValue(Arrays.toString(numbers).replace(" ", ""));
+            case Enum<?> word -> json.writeString(word.name().toLowerCase(Locale.ROOT));
+            case String text -> json.writeString(text);
+            case Boolean flag -> json.writeBoolean(flag);
+            // Jackson puts quotes around an infinity and NaN, for which JSON has no number.
+            case Double fraction -> json.writeNumber(fraction);
+            case Number number -> json.writeNumber(number.toString());
+            default -> throw new IllegalArgumentException("JSON has no form for " + value.getClass());
         }
     }
 

@@ -1,18 +1,17 @@
 package redisha.yaml;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import redisha.finding.Position;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.json.JsonFactory;
 
 /** Reads JSON into trees whose every part has the same position. */
 public final class JsonReader {
@@ -34,11 +33,9 @@ public final class JsonReader {
 
     /** The value of a file that comes with redisha. */
     public static Tree read(String source, byte[] utf8) {
-        try (JsonParser parser = JSON.createParser(utf8)) {
+        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), utf8)) {
             parser.nextToken();
             return new JsonReader(parser, Position.of(source)).value();
-        } catch (IOException e) {
-            throw new UncheckedIOException(source, e);
         }
     }
 
@@ -52,22 +49,20 @@ public final class JsonReader {
      */
     public static Part read(String text, int from, Position where) {
         // As an item of a list the value may be followed by a comma.
-        try (JsonParser parser = JSON.createParser("[" + text.substring(from))) {
+        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), "[" + text.substring(from))) {
             parser.nextToken();
             parser.nextToken();
             Tree value = new JsonReader(parser, where).value();
             return new Part(value, from + (int) parser.currentLocation().getCharOffset() - 1);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             String problem = e.getLocation() == null
                     ? "JSON that is nested too deep or too long"
                     : "not JSON near character " + (from + e.getLocation().getCharOffset());
             throw new IllegalArgumentException(problem, e);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 
-    private Tree value() throws IOException {
+    private Tree value() {
         JsonToken token = parser.currentToken();
         if (token == JsonToken.START_OBJECT) {
             Map<String, Tree.Entry> entries = new LinkedHashMap<>();
@@ -86,13 +81,13 @@ public final class JsonReader {
             return new Tree.Sequence(items, where);
         }
         if (token == null || !token.isScalarValue()) {
-            throw new JsonParseException(parser, "a value is missing");
+            throw new StreamReadException(parser, "a value is missing");
         }
-        String text = parser.getText();
+        String text = parser.getString();
         return new Tree.Scalar(scalar(token, text), text, token == JsonToken.VALUE_STRING, where);
     }
 
-    private Object scalar(JsonToken token, String text) throws IOException {
+    private Object scalar(JsonToken token, String text) {
         return switch (token) {
             case VALUE_STRING -> text;
             case VALUE_NULL -> null;
@@ -100,7 +95,7 @@ public final class JsonReader {
             default -> {
                 Number number = NumberText.inTree(parser.getNumberValue());
                 if (Double.isInfinite(number.doubleValue())) {
-                    throw new JsonParseException(parser, "the number is too large");
+                    throw new StreamReadException(parser, "the number is too large");
                 }
                 yield number;
             }

@@ -1,6 +1,5 @@
 package redisha.yaml;
 
-import com.fasterxml.jackson.core.io.NumberOutput;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 
@@ -10,11 +9,6 @@ public final class NumberText {
     private static final double BEYOND_LONG = 0x1p63;
 
     private NumberText() {}
-
-    /** A fraction with the fewest digits that read back as the same double. {@code Double.toString} does so since Java 19. */
-    public static BigDecimal shortest(double number) {
-        return new BigDecimal(NumberOutput.toString(number, true));
-    }
 
     /**
      * Whole numbers without point or exponent ({@code 7.0} gives {@code 7}) when a long holds them, others with the fewest
@@ -56,7 +50,7 @@ public final class NumberText {
         if (Math.abs(number) < BEYOND_LONG && number == Math.rint(number)) {
             return Long.toString((long) number);
         }
-        BigDecimal digits = shortest(number).stripTrailingZeros();
+        BigDecimal digits = BigDecimal.valueOf(number).stripTrailingZeros();
         int exponent = digits.precision() - digits.scale() - 1;
         if (exponent >= -5 && digits.scale() > 0) {
             return digits.toPlainString();

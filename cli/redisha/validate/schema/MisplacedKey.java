@@ -1,10 +1,10 @@
 package redisha.validate.schema;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.yaml.KeyPath;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Finds where an unknown key would be allowed: further out, or further in. Wrong indentation is the most common mistake.
@@ -81,7 +81,7 @@ record MisplacedKey(JsonNode root) {
     }
 
     private JsonNode resolved(JsonNode schema) {
-        String reference = schema.path("$ref").asText();
+        String reference = schema.path("$ref").asString("");
         return reference.startsWith("#/") ? root.at(reference.substring(1)) : schema;
     }
 }

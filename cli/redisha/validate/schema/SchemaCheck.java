@@ -1,9 +1,5 @@
 package redisha.validate.schema;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
@@ -26,6 +22,9 @@ import redisha.finding.Severity;
 import redisha.finding.SimilarWord;
 import redisha.yaml.LookAlikes;
 import redisha.yaml.Tree;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A JSON schema that trees are checked against, draft-07 unless its {@code $schema} names another dialect. Loading one
@@ -114,14 +113,9 @@ public final class SchemaCheck {
     }
 
     private static Schema schema(String json) {
-        try {
-            JsonNode root = JSON.readTree(json);
-            SpecificationVersion dialect =
-                    SpecificationVersion.fromSchemaNode(root).orElse(SpecificationVersion.DRAFT_7);
-            return SchemaRegistry.withDefaultDialect(dialect).getSchema(root);
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("a schema is not JSON", e);
-        }
+        JsonNode root = JSON.readTree(json);
+        SpecificationVersion dialect = SpecificationVersion.fromSchemaNode(root).orElse(SpecificationVersion.DRAFT_7);
+        return SchemaRegistry.withDefaultDialect(dialect).getSchema(root);
     }
 
     private static String text(String resource) {
@@ -194,12 +188,12 @@ public final class SchemaCheck {
         String rule = SchemaMessage.rule(error);
         String hint = rule.equals("unknown-key") && suggest
                 ? hint(error, place)
-                : LookAlikes.hint(error.value().asText()).orElseGet(() -> SchemaMessage.hint(error));
+                : LookAlikes.hint(error.value().asString("")).orElseGet(() -> SchemaMessage.hint(error));
         // In a list of texts Kubernetes reads nothing as "".
         boolean isRead = forObjects
                 && place.key().isEmpty()
                 && error.value().isNull()
-                && error.demand().asText().equals("string");
+                && error.demand().asString("").equals("string");
         return new Finding(
                 layer + "/" + rule,
                 isRead ? Severity.WARNING : Severity.ERROR,
@@ -210,9 +204,7 @@ public final class SchemaCheck {
     }
 
     private String hint(SchemaError error, SchemaError.Place place) {
-        List<String> known = new ArrayList<>();
-        error.schema().path("properties").fieldNames().forEachRemaining(known::add);
-        return Optional.of(known)
+        return Optional.of(List.copyOf(error.schema().path("properties").propertyNames()))
                 .filter(keys -> !keys.contains(place.key()))
                 .flatMap(keys -> SimilarWord.didYouMean(place.key(), keys))
                 .or(() -> Optional.of(suggestion.apply(place.parent(), place.key()))

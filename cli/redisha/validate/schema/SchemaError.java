@@ -1,6 +1,5 @@
 package redisha.validate.schema;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.Error;
 import com.networknt.schema.path.NodePath;
 import java.util.List;
@@ -11,6 +10,7 @@ import redisha.finding.Shown;
 import redisha.finding.SimilarWord;
 import redisha.yaml.KeyPath;
 import redisha.yaml.Tree;
+import tools.jackson.databind.JsonNode;
 
 /**
  * An error that the validator found, without the types of its library.
@@ -76,14 +76,16 @@ record SchemaError(
 
     /** Whether the value is harmless, or one of the choices with a typo. Near a password, not even a number is. */
     boolean mayBeQuoted() {
-        if (schema.path("x-secret").asBoolean()) {
+        if (schema.path("x-secret").asBoolean(false)) {
             return false;
         }
-        List<String> choices =
-                schema.path("enum").valueStream().map(JsonNode::asText).toList();
+        List<String> choices = schema.path("enum")
+                .valueStream()
+                .map(choice -> choice.asString(""))
+                .toList();
         return value.isBoolean()
-                || SimilarWord.of(value.asText(), choices).isPresent()
-                || Shown.isHarmless(value.asText())
+                || SimilarWord.of(value.asString(""), choices).isPresent()
+                || Shown.isHarmless(value.asString(""))
                         && !Secret.isMentionedIn(instance.toString())
                         && !instance.toString().matches("(?is).*(args|command).*");
     }

@@ -1,8 +1,5 @@
 package redisha.validate.schema;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.SchemaException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +12,9 @@ import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Schemas in files of the user, which may be broken: a JSON schema, or CustomResourceDefinitions. */
 final class SchemaFile {
@@ -72,18 +72,18 @@ final class SchemaFile {
         schema.path("properties").forEach(SchemaFile::close);
         close(schema.path("items"));
         close(schema.path("additionalProperties"));
-        if (schema.path("x-kubernetes-embedded-resource").asBoolean()) {
+        if (schema.path("x-kubernetes-embedded-resource").asBoolean(false)) {
             allow(schema, KEYS_OF_EVERY_OBJECT);
         }
         if (schema.has("properties")
                 && !schema.has("additionalProperties")
-                && !schema.path("x-kubernetes-preserve-unknown-fields").asBoolean()) {
+                && !schema.path("x-kubernetes-preserve-unknown-fields").asBoolean(false)) {
             schema.put("additionalProperties", false);
         }
         // The API server fills in defaults before it looks for what is required.
         if (schema.get("required") instanceof ArrayNode required) {
             for (int i = required.size() - 1; i >= 0; i--) {
-                if (schema.path("properties").path(required.get(i).asText()).has("default")) {
+                if (schema.path("properties").path(required.get(i).asString("")).has("default")) {
                     required.remove(i);
                 }
             }
@@ -92,14 +92,14 @@ final class SchemaFile {
             }
         }
         // The API server accepts more under these names than JSON Schema does, such as the duration 5m.
-        if (schema.path("format").asText().matches("duration|uri|uuid|hostname|email")) {
+        if (schema.path("format").asString("").matches("duration|uri|uuid|hostname|email")) {
             schema.remove("format");
         }
-        String type = schema.path("type").asText();
-        if (schema.path("nullable").asBoolean() && !type.isEmpty()) {
+        String type = schema.path("type").asString("");
+        if (schema.path("nullable").asBoolean(false) && !type.isEmpty()) {
             schema.putArray("type").add(type).add("null");
         }
-        if (schema.path("x-kubernetes-int-or-string").asBoolean() && !schema.has("type")) {
+        if (schema.path("x-kubernetes-int-or-string").asBoolean(false) && !schema.has("type")) {
             schema.putArray("type").add("integer").add("string");
         }
     }

@@ -1,11 +1,11 @@
 package redisha.validate.schema;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import redisha.finding.SimilarWord;
+import tools.jackson.databind.JsonNode;
 
 /** The text of an error, one form for each keyword of JSON Schema. */
 final class SchemaMessage {
@@ -26,15 +26,17 @@ final class SchemaMessage {
             case "enum" -> "must be one of " + choices(demand) + ", found " + found;
             case "const" -> "must be " + shown(demand) + ", found " + found;
             case "minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum" -> range(error);
-            case "multipleOf" -> "must be a multiple of " + demand.asText() + ", found " + found;
+            case "multipleOf" -> "must be a multiple of " + demand.asString("") + ", found " + found;
             case "pattern", "format" -> form(error);
             case "minLength" ->
-                demand.asInt() == 1 ? "must not be empty" : "must have at least " + demand.asText() + " characters";
+                demand.asInt(-1) == 1
+                        ? "must not be empty"
+                        : "must have at least " + demand.asString("") + " characters";
             case "maxLength" ->
-                demand.asInt() == 0
+                demand.asInt(-1) == 0
                         ? "must be empty" + otherKinds(error) + ", found " + found
-                        : "must have at most " + demand.asText() + " characters, found "
-                                + error.value().asText().length();
+                        : "must have at most " + demand.asString("") + " characters, found "
+                                + error.value().asString("").length();
             case "minItems" ->
                 "must have at least " + items(demand) + ", found "
                         + error.value().size();
@@ -42,8 +44,8 @@ final class SchemaMessage {
                 "must have at most " + items(demand) + ", found "
                         + error.value().size();
             case "uniqueItems" -> "must not have the same item twice";
-            case "minProperties" -> "must have at least " + demand.asText() + " keys";
-            case "maxProperties" -> "must have at most " + demand.asText() + " keys";
+            case "minProperties" -> "must have at least " + demand.asString("") + " keys";
+            case "maxProperties" -> "must have at most " + demand.asString("") + " keys";
             case "propertyNames" -> "is not a possible name for a key here";
             case "not" -> found + " is not possible here";
             default -> "does not fit what the schema demands (" + error.keyword() + ")";
@@ -79,8 +81,7 @@ final class SchemaMessage {
     }
 
     private static String typeHint(SchemaError error) {
-        List<String> keys = new ArrayList<>();
-        error.schema().path("properties").fieldNames().forEachRemaining(keys::add);
+        List<String> keys = List.copyOf(error.schema().path("properties").propertyNames());
         if (!keys.isEmpty() && error.demand().toString().contains("object")) {
             String some = String.join(", ", keys.subList(0, Math.min(6, keys.size())));
             return keys.size() == 1
@@ -98,9 +99,9 @@ final class SchemaMessage {
     /** A long regular expression helps nobody; then the hint has the description of the key. */
     private static String form(SchemaError error) {
         if (error.schema().has(FORM)) {
-            return "must be " + error.schema().get(FORM).asText() + ", found " + found(error);
+            return "must be " + error.schema().get(FORM).asString("") + ", found " + found(error);
         }
-        String form = error.demand().asText();
+        String form = error.demand().asString("");
         String text = error.mayBeQuoted() ? shown(error.value()) : "the text";
         return text
                 + (form.length() <= LONGEST_FORM
@@ -110,17 +111,17 @@ final class SchemaMessage {
 
     private static String range(SchemaError error) {
         JsonNode schema = error.schema();
-        String found = error.value().asText();
+        String found = error.value().asString("");
         JsonNode least = schema.path("minimum");
         JsonNode most = schema.path("maximum");
         boolean above = isTrue(schema, "exclusiveMinimum");
         boolean below = isTrue(schema, "exclusiveMaximum");
         if (least.isNumber() && most.isNumber() && !above && !below) {
             return least.equals(most)
-                    ? "must be " + least.asText() + ", found " + found
-                    : found + " is out of range " + least.asText() + " to " + most.asText();
+                    ? "must be " + least.asString("") + ", found " + found
+                    : found + " is out of range " + least.asString("") + " to " + most.asString("");
         }
-        String limit = error.demand().asText();
+        String limit = error.demand().asString("");
         return switch (error.keyword()) {
             case "minimum" -> "must be " + (above ? "more than " : "at least ") + limit + ", found " + found;
             case "maximum" -> "must be " + (below ? "less than " : "at most ") + limit + ", found " + found;
@@ -131,13 +132,13 @@ final class SchemaMessage {
 
     /** Up to draft 4 the limit itself was excluded by a flag beside it. */
     private static boolean isTrue(JsonNode schema, String key) {
-        return schema.path(key).isBoolean() && schema.path(key).asBoolean();
+        return schema.path(key).booleanValue(false);
     }
 
     /** "a whole number or text"; null is only mentioned when nothing else is possible. */
     private static String kinds(JsonNode types) {
         Set<String> kinds = new LinkedHashSet<>();
-        (types.isArray() ? types : List.of(types)).forEach(type -> kinds.add(kind(type.asText())));
+        (types.isArray() ? types : List.of(types)).forEach(type -> kinds.add(kind(type.asString(""))));
         if (kinds.size() > 1) {
             kinds.remove(kind("null"));
         }
@@ -159,7 +160,7 @@ final class SchemaMessage {
 
     private static String otherKinds(SchemaError error) {
         List<String> kinds = new ArrayList<>();
-        error.schema().path("type").forEach(type -> kinds.add(kind(type.asText())));
+        error.schema().path("type").forEach(type -> kinds.add(kind(type.asString(""))));
         kinds.removeAll(List.of(kind("string"), kind("null")));
         return kinds.isEmpty() ? "" : " or " + orList(kinds);
     }
@@ -175,7 +176,7 @@ final class SchemaMessage {
         for (JsonNode value : values) {
             boolean flag = value.isBoolean() && values.toString().contains("\"yes\"");
             if (!value.isNull() && !flag) {
-                choices.add(value.asText().isEmpty() ? "\"\"" : value.asText());
+                choices.add(value.asString("").isEmpty() ? "\"\"" : value.asString(""));
             }
         }
         return String.join(", ", choices);
@@ -183,10 +184,10 @@ final class SchemaMessage {
 
     private static String enumHint(SchemaError error) {
         List<String> words = new ArrayList<>();
-        error.demand().forEach(value -> words.add(value.isTextual() ? value.asText() : ""));
+        error.demand().forEach(value -> words.add(value.isString() ? value.asString("") : ""));
         words.removeIf(String::isEmpty);
-        return error.value().isTextual()
-                ? SimilarWord.didYouMean(error.value().asText(), words).orElse("")
+        return error.value().isString()
+                ? SimilarWord.didYouMean(error.value().asString(""), words).orElse("")
                 : "";
     }
 
@@ -201,7 +202,7 @@ final class SchemaMessage {
         if (value.isNull()) {
             return "nothing (null)";
         }
-        String kind = value.isTextual() ? "text" : value.isBoolean() ? "" : "the number";
+        String kind = value.isString() ? "text" : value.isBoolean() ? "" : "the number";
         if (!error.mayBeQuoted()) {
             return kind.isEmpty() ? "a boolean" : kind.equals("text") ? kind : "a number";
         }
@@ -213,17 +214,17 @@ final class SchemaMessage {
         if (text.length() <= LONGEST) {
             return text;
         }
-        return text.substring(0, LONGEST) + "..." + (value.isTextual() ? "\"" : "");
+        return text.substring(0, LONGEST) + "..." + (value.isString() ? "\"" : "");
     }
 
     private static String items(JsonNode count) {
-        return count.asText() + (count.asInt() == 1 ? " item" : " items");
+        return count.asString("") + (count.asInt(-1) == 1 ? " item" : " items");
     }
 
     /** Its first sentence. */
     private static String description(SchemaError error) {
         String description =
-                error.schema().path("description").asText("").strip().replaceAll("\\s+", " ");
+                error.schema().path("description").asString("").strip().replaceAll("\\s+", " ");
         int end = description.indexOf(". ");
         String sentence = end < 0 ? description : description.substring(0, end + 1);
         return sentence.isEmpty() || sentence.endsWith(".") ? sentence : sentence + ".";

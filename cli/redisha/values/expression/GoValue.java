@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import redisha.values.expression.ExpressionErrors.ExpressionError;
-import redisha.yaml.NumberText;
 
 /** How Go's templates print, compare and convert values, and how messages describe them. */
 final class GoValue {
@@ -198,7 +197,7 @@ final class GoValue {
         }
         return fraction == 0
                 ? "0"
-                : NumberText.shortest(fraction).stripTrailingZeros().toPlainString();
+                : BigDecimal.valueOf(fraction).stripTrailingZeros().toPlainString();
     }
 
     /** With a fixed number of digits behind the point; a tie goes to the even digit, as in Go. */

@@ -1,21 +1,23 @@
 package redisha.schemas;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The file with all schemas. The same models and facts give the same bytes on every JDK. */
 final class SchemaFile {
     static final Path FILE = Path.of("schemas/kubernetes.json");
 
-    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS);
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+            .build();
     private static final Path FACTS = Path.of("src/schemas");
     private static final String MONITORING = "monitoring.coreos.com/v1";
 
@@ -43,8 +45,7 @@ final class SchemaFile {
         return text(lines.values().stream().flatMap(List::stream).toList());
     }
 
-    private static void add(List<Line> lines, Map.Entry<String, Object> definition, int minor)
-            throws JsonProcessingException {
+    private static void add(List<Line> lines, Map.Entry<String, Object> definition, int minor) {
         String json = JSON.writeValueAsString(definition.getValue());
         Line last = lines.isEmpty() ? null : lines.get(lines.size() - 1);
         boolean same = last != null && last.definition.equals(json) && last.last == minor - 1;
@@ -96,7 +97,7 @@ final class SchemaFile {
     }
 
     /** One definition per line: small, and a difference can be read. */
-    private static String text(List<Line> lines) throws JsonProcessingException {
+    private static String text(List<Line> lines) {
         List<String> texts = new ArrayList<>();
         for (Line line : lines) {
             boolean always = line.first == Minor.OLDEST && line.last == Minor.NEWEST;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static redisha.advice.GivenValuesFile.json;
 import static redisha.advice.GivenValuesFile.tree;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.StreamSupport;
@@ -12,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redisha.support.CommandRun;
+import tools.jackson.databind.JsonNode;
 
 /** A change that {@code capacity} proposes says what it costs, and what it is for. */
 @Tag("slow")
@@ -137,10 +137,10 @@ class AdviceCostsTest {
     }
 
     private static String change(JsonNode advice) {
-        return advice.get("change").asText();
+        return advice.get("change").asString();
     }
 
     private static String costs(JsonNode advice) {
-        return advice.get("costs").asText();
+        return advice.get("costs").asString();
     }
 }

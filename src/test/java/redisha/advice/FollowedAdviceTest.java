@@ -2,7 +2,6 @@ package redisha.advice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +28,7 @@ import redisha.validate.rule.Rule;
 import redisha.validate.rule.RuleCases;
 import redisha.validate.rule.api.ApiRules;
 import redisha.validate.rule.ha.HaRules;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Does what redisha advises, and asks again: the complaint is gone, and no error or warning has come. Which advice was

@@ -3,9 +3,6 @@ package redisha.advice;
 import static org.assertj.core.api.Assertions.assertThat;
 import static redisha.advice.GivenValuesFile.tree;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,6 +17,9 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import redisha.capacity.schedule.Reason;
 import redisha.support.CommandRun;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A release and a cluster, from a case in {@code cluster-cases/pending.yaml}.
@@ -68,11 +68,11 @@ record GivenCluster(Path folder, ArrayNode objects, List<String> sets, String ma
             objects.add(node);
         }
         objects.forEach(object -> ((ObjectNode) object)
-                .put("apiVersion", object.path("apiVersion").asText("v1")));
+                .put("apiVersion", object.path("apiVersion").asString("v1")));
         JsonNode set = tree(STATEFUL_SET);
         add(set.at("/spec/template/spec"), given.path("pod"));
         List<String> sets =
-                List.of("persistentVolume.enabled=false", given.path("set").asText("replicas=3"));
+                List.of("persistentVolume.enabled=false", given.path("set").asString("replicas=3"));
         return new GivenCluster(folder, objects, sets, given.has("pod") ? set + "\n---\n" + given.path("job") : "");
     }
 
@@ -107,8 +107,8 @@ record GivenCluster(Path folder, ArrayNode objects, List<String> sets, String ma
         List<Complaint> complaints = GivenValuesFile.complaints(whole, finding -> List::of);
         boolean fits = report.at("/summary/fits").asBoolean();
         for (JsonNode step : report.get("steps")) {
-            if (step.get("question").asText().equals("install")) {
-                String reason = step.get("reason").asText().toUpperCase(Locale.ROOT);
+            if (step.get("question").asString().equals("install")) {
+                String reason = step.get("reason").asString().toUpperCase(Locale.ROOT);
                 complaints.add(new Complaint(reason, "", !fits, reason, () -> items(report.get("advice"))
                         .map(this::followed)
                         .toList()));
@@ -119,9 +119,9 @@ record GivenCluster(Path folder, ArrayNode objects, List<String> sets, String ma
 
     private Followed followed(JsonNode advice) {
         GivenCluster after = new GivenCluster(folder, objects.deepCopy(), new ArrayList<>(sets), manifests);
-        String change = advice.get("change").asText();
+        String change = advice.get("change").asString();
         change.lines().forEach(after::apply);
-        return new Followed(change + "\n" + advice.get("costs").asText(), after);
+        return new Followed(change + "\n" + advice.get("costs").asString(), after);
     }
 
     /** Does what a line says. A line of another form fails the test. */
@@ -174,10 +174,10 @@ record GivenCluster(Path folder, ArrayNode objects, List<String> sets, String ma
         String volume = named("PersistentVolumeClaim", "data-" + pod)
                 .get(0)
                 .at("/spec/volumeName")
-                .asText();
+                .asString();
         List<JsonNode> others = items(objects)
                 .filter(each -> !List.of(pod, "data-" + pod, volume)
-                        .contains(each.at("/metadata/name").asText()))
+                        .contains(each.at("/metadata/name").asString()))
                 .toList();
         objects.removeAll().addAll(others);
     }
@@ -190,9 +190,9 @@ record GivenCluster(Path folder, ArrayNode objects, List<String> sets, String ma
 
     private List<ObjectNode> named(String kind, String names) {
         return items(objects)
-                .filter(each -> each.get("kind").asText().equals(kind)
+                .filter(each -> each.get("kind").asString().equals(kind)
                         && List.of(names.split(" "))
-                                .contains(each.at("/metadata/name").asText()))
+                                .contains(each.at("/metadata/name").asString()))
                 .map(ObjectNode.class::cast)
                 .toList();
     }

@@ -2,12 +2,6 @@ package redisha.advice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +13,10 @@ import redisha.advice.Remedy.Edit;
 import redisha.support.CommandRun;
 import redisha.yaml.KeyPath;
 import redisha.yaml.YamlReader;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A values file for {@code check}. */
 record GivenValuesFile(String text) implements Situation {
@@ -33,7 +31,7 @@ record GivenValuesFile(String text) implements Situation {
         assertThat(run.output()).as("%s: %s", text, run.errors()).isNotEmpty();
         return complaints(
                 json(run.output()),
-                finding -> () -> Remedy.in(finding.path("remedy").asText()).stream()
+                finding -> () -> Remedy.in(finding.path("remedy").asString()).stream()
                         .flatMap(remedy -> followed(finding, remedy).stream())
                         .toList());
     }
@@ -42,13 +40,13 @@ record GivenValuesFile(String text) implements Situation {
     static List<Complaint> complaints(JsonNode report, Function<JsonNode, Supplier<List<Followed>>> followed) {
         List<Complaint> complaints = new ArrayList<>();
         for (JsonNode finding : report.at("/validate/findings")) {
-            String remedy = finding.path("remedy").asText();
+            String remedy = finding.path("remedy").asString();
             Matcher id = ID.matcher(remedy);
             complaints.add(new Complaint(
-                    (id.find() ? id.group(1) : finding.get("rule").asText()).replace("values/", ""),
+                    (id.find() ? id.group(1) : finding.get("rule").asString()).replace("values/", ""),
                     key(finding),
-                    List.of("error", "warning").contains(finding.get("severity").asText()),
-                    finding.get("message").asText() + ". " + remedy,
+                    List.of("error", "warning").contains(finding.get("severity").asString()),
+                    finding.get("message").asString() + ". " + remedy,
                     followed.apply(finding)));
         }
         return complaints;
@@ -56,13 +54,13 @@ record GivenValuesFile(String text) implements Situation {
 
     /** Empty for a finding in an object that no key explains. */
     private static String key(JsonNode finding) {
-        return finding.path(finding.get("object").asText().isEmpty() ? "path" : "key")
-                .asText();
+        return finding.path(finding.get("object").asString().isEmpty() ? "path" : "key")
+                .asString();
     }
 
     /** Where the remedy is to be applied. */
     private static String place(JsonNode finding) {
-        Matcher other = OTHER_KEY.matcher(finding.path("remedy").asText());
+        Matcher other = OTHER_KEY.matcher(finding.path("remedy").asString());
         return other.find() ? other.group(1) : key(finding);
     }
 
@@ -89,11 +87,11 @@ record GivenValuesFile(String text) implements Situation {
         String key = key(finding);
         String last = key.substring(key.lastIndexOf('.') + 1);
         boolean isAboutKey = finding.toString().contains("unknown-key")
-                || finding.get("message").asText().startsWith("'" + last + "'");
+                || finding.get("message").asString().startsWith("'" + last + "'");
         if (!isAboutKey || !remedy.words().startsWith("Did you mean")) {
             return remedy.edits();
         }
-        String meant = tree(remedy.edits().get(0).value()).asText();
+        String meant = tree(remedy.edits().get(0).value()).asString();
         return List.of(
                 new Edit(Remedy.Kind.REMOVE, "", "null"),
                 new Edit(
@@ -116,7 +114,7 @@ record GivenValuesFile(String text) implements Situation {
         }
         JsonNode present = parent.isArray() ? parent.path(Integer.parseInt(last)) : parent.path(last);
         boolean removes = edit.kind() == Remedy.Kind.REMOVE;
-        if (present.asText().strip().contains("\n") || present.isContainerNode() && edit.kind() == Remedy.Kind.VALUE) {
+        if (present.asString().strip().contains("\n") || present.isContainer() && edit.kind() == Remedy.Kind.VALUE) {
             return false;
         }
         if (parent instanceof ArrayNode list) {
@@ -133,7 +131,7 @@ record GivenValuesFile(String text) implements Situation {
     }
 
     private static JsonNode child(ObjectNode parent, String key) {
-        return parent.path(key).isContainerNode() ? parent.get(key) : parent.putObject(key);
+        return parent.path(key).isContainer() ? parent.get(key) : parent.putObject(key);
     }
 
     static JsonNode tree(String yaml) {
@@ -141,10 +139,6 @@ record GivenValuesFile(String text) implements Situation {
     }
 
     static JsonNode json(String text) {
-        try {
-            return JSON.readTree(text);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return JSON.readTree(text);
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static redisha.advice.GivenValuesFile.json;
 import static redisha.advice.GivenValuesFile.tree;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -17,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import redisha.capacity.schedule.Reason;
 import redisha.support.CommandRun;
+import tools.jackson.databind.JsonNode;
 
 /** Each reason for which {@code capacity} says Pending comes with a step. A reason without a case fails. */
 @Tag("slow")
@@ -42,22 +42,22 @@ class PendingReasonsTest {
 
             assertThat(report.get("steps"))
                     .filteredOn(step ->
-                            step.get("reason").asText().equals(reason.name().toLowerCase(Locale.ROOT)))
-                    .anySatisfy(step -> assertThat(step.get("step").asText())
-                            .contains(each.get("step").asText()));
-            assertThat(report.at("/advice/0/change").asText()).matches(like(each.path("first")));
+                            step.get("reason").asString().equals(reason.name().toLowerCase(Locale.ROOT)))
+                    .anySatisfy(step -> assertThat(step.get("step").asString())
+                            .contains(each.get("step").asString()));
+            assertThat(report.at("/advice/0/change").asString()).matches(like(each.path("first")));
             if (each.has("second")) {
-                assertThat(report.at("/advice/1/change").asText()).matches(like(each.get("second")));
+                assertThat(report.at("/advice/1/change").asString()).matches(like(each.get("second")));
             }
             if (report.at("/advice/0/givesUpFailoverOrData").asBoolean()) {
                 assertThat(GivenCluster.of(each, folder).run("capacity", "text").output())
-                        .containsSubsequence(each.get("step").asText(), "Changes that would help");
+                        .containsSubsequence(each.get("step").asString(), "Changes that would help");
             }
         }
     }
 
     private static String like(JsonNode text) {
-        return Pattern.quote(text.asText()).replace("...", "\\E.*\\Q");
+        return Pattern.quote(text.asString()).replace("...", "\\E.*\\Q");
     }
 
     @Test

@@ -2,9 +2,6 @@ package redisha.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -24,6 +21,9 @@ import redisha.redis.LocalRedis;
 import redisha.support.Await;
 import redisha.support.FreePorts;
 import redisha.support.Programs;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A real Prometheus scrapes real exporters of real servers, so the alerts meet the names and labels that metrics really have.
@@ -141,8 +141,8 @@ class AlertsInPrometheusTest {
         Await.seen(new TreeSet<>(List.of(alerts)), () -> {
             Set<String> firing = new TreeSet<>();
             query("ALERTS")
-                    .forEach(alert -> firing.add(alert.at("/metric/alertname").asText() + " "
-                            + alert.at("/metric/severity").asText()));
+                    .forEach(alert -> firing.add(alert.at("/metric/alertname").asString() + " "
+                            + alert.at("/metric/severity").asString()));
             return firing;
         });
     }

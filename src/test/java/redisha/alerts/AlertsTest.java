@@ -2,7 +2,6 @@ package redisha.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redisha.support.Namespace;
 import redisha.support.Programs;
 import redisha.support.RenderResult;
+import tools.jackson.databind.ObjectMapper;
 
 /** The alerts as promtool judges them, above all those on metrics of kube-state-metrics. */
 @Tag("servers")

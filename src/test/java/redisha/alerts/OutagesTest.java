@@ -2,9 +2,6 @@ package redisha.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +24,9 @@ import org.yaml.snakeyaml.Yaml;
 import redisha.support.Namespace;
 import redisha.support.Programs;
 import redisha.support.RenderResult;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Somebody is woken exactly when a client could not write. promtool replays the series that src/test/outages has recorded in a
@@ -131,7 +131,7 @@ class OutagesTest {
                 Scenario.class);
         List<String> queries = JSON.readTree(
                         Path.of("examples/monitoring/dashboard.json").toFile())
-                .findValuesAsText("expr");
+                .findValuesAsString("expr");
         Map<String, Object> replay = new HashMap<>(replay(failover, STEP_SECONDS, ""));
         replay.put(
                 "promql_expr_test",

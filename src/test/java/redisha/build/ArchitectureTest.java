@@ -31,7 +31,7 @@ class ArchitectureTest {
     private static final String PACKAGES =
             """
             finding  | - | -
-            yaml     | finding | org.yaml.snakeyaml com.fasterxml.jackson.core
+            yaml     | finding | org.yaml.snakeyaml tools.jackson.core
             redis    | finding | redis.clients.jedis javax.net.ssl
             manifest | finding yaml | -
             repository | finding yaml manifest | -
@@ -41,8 +41,8 @@ class ArchitectureTest {
             check    | finding redis yaml manifest values model render validate | -
             chart    | finding redis yaml manifest values model render check | org.apache.commons.compress
             convert  | finding redis yaml values | -
-            validate | finding redis yaml manifest repository | com.networknt.schema com.fasterxml.jackson.databind com.fasterxml.jackson.core
-            cluster  | finding redis yaml manifest | io.fabric8.kubernetes com.fasterxml.jackson javax.net.ssl
+            validate | finding redis yaml manifest repository | com.networknt.schema tools.jackson.databind tools.jackson.core
+            cluster  | finding redis yaml manifest | io.fabric8.kubernetes tools.jackson javax.net.ssl
             capacity | finding redis manifest cluster | -
             drill    | finding redis yaml manifest cluster live status | redis.clients.jedis javax.net.ssl io.fabric8.kubernetes.api.model
             live     | finding redis manifest cluster | -
@@ -51,7 +51,7 @@ class ArchitectureTest {
             backup   | finding redis manifest cluster live | redis.clients.jedis io.fabric8.kubernetes.api.model
             update   | finding yaml manifest values model render check validate live move | -
             gitops   | finding yaml manifest repository values check validate | org.apache.commons.compress
-            report   | finding redis validate capacity drill live status | com.fasterxml.jackson.core javax.xml.stream
+            report   | finding redis validate capacity drill live status | tools.jackson.core javax.xml.stream
             command  | finding redis yaml manifest repository values model render check chart convert validate capacity cluster drill live status move backup update gitops report | picocli
             """;
 

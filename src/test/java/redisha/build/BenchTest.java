@@ -3,8 +3,6 @@ package redisha.build;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -31,6 +29,8 @@ import redisha.command.Main;
 import redisha.incluster.ClusterTest;
 import redisha.repository.Walk;
 import redisha.support.Checkout;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The benchmarks are no part of the build, so something else has to notice when they fall behind. Each that needs no cluster

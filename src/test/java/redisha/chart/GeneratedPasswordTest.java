@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +15,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Where the chart takes a password from when the values have none. {@code PasswordLifeClusterTest} has every step in a real cluster. */
 class GeneratedPasswordTest extends Upgrades {
@@ -56,12 +56,12 @@ class GeneratedPasswordTest extends Upgrades {
 
         assertThat(password).matches("[A-Za-z0-9]{32}").isNotEqualTo(text(sentinel, "sentinel-password"));
         assertThat(text(redis, "uri")).isEqualTo("redis://default:" + password + "@" + NAME + "-haproxy:6379");
-        assertThat(redis.at(POLICY).asText()).isEqualTo("keep");
-        assertThat(sentinel.at(POLICY).asText()).isEqualTo("keep");
+        assertThat(redis.at(POLICY).asString()).isEqualTo("keep");
+        assertThat(sentinel.at(POLICY).asString()).isEqualTo("keep");
         assertThat(redis.at("/metadata/annotations").toString())
                 .contains("driftDetection\":\"disabled", "sync-options\":\"Prune=false");
         assertThat(first.toString()).doesNotContain(password, text(sentinel, "sentinel-password"));
-        assertThat(first.at("/Notes~1all/text").asText()).doesNotContain("stays open", "WARNING");
+        assertThat(first.at("/Notes~1all/text").asString()).doesNotContain("stays open", "WARNING");
         JsonNode upgraded = render(GENERATED, first.get(MEMBERS), redis, sentinel);
         for (JsonNode later : List.of(upgraded, render(GENERATED, redis, sentinel))) {
             assertThat(later.get("Secret/" + NAME)).isEqualTo(redis);
@@ -81,7 +81,7 @@ class GeneratedPasswordTest extends Upgrades {
                 secret(NAME, "auth", "outdated", Map.of()));
 
         assertThat(text(after.get("Secret/" + NAME), "auth")).isEqualTo("in use");
-        assertThat(after.at("/Notes~1all/text").asText()).contains("copied from Secret own to Secret " + NAME);
+        assertThat(after.at("/Notes~1all/text").asString()).contains("copied from Secret own to Secret " + NAME);
     }
 
     @Test
@@ -103,7 +103,7 @@ class GeneratedPasswordTest extends Upgrades {
         JsonNode after = render(GENERATED, render(Map.of("auth", false)).get(MEMBERS));
 
         assertThat(text(after.get("Secret/" + NAME), "auth")).hasSize(32);
-        assertThat(after.at("/Notes~1all/text").asText())
+        assertThat(after.at("/Notes~1all/text").asString())
                 .contains("gives Redis a password. Its port stays open", "gives Sentinel a password");
     }
 
@@ -196,6 +196,6 @@ class GeneratedPasswordTest extends Upgrades {
     }
 
     private static String text(JsonNode secret, String key) {
-        return new String(Base64.getDecoder().decode(secret.at("/data/" + key).asText()), UTF_8);
+        return new String(Base64.getDecoder().decode(secret.at("/data/" + key).asString()), UTF_8);
     }
 }

@@ -2,7 +2,6 @@ package redisha.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** What the other pods take of the members' placement, with {@code render} and with Helm. */
 @Tag("slow")
@@ -67,7 +67,7 @@ class InheritedPlacementTest extends Upgrades {
                 .at("/topologySpreadConstraints/0");
 
         assertThat(List.of("maxSkew", "topologyKey", "whenUnsatisfiable"))
-                .map(key -> spread.path(key).asText())
+                .map(key -> spread.path(key).asString())
                 .satisfies(words -> assertThat(String.join(" ", words).strip()).isEqualTo(expected));
     }
 
@@ -82,7 +82,7 @@ class InheritedPlacementTest extends Upgrades {
     }
 
     private static String tolerated(JsonNode pod) {
-        return String.join(" ", pod.path("tolerations").findValuesAsText("key"));
+        return String.join(" ", pod.path("tolerations").findValuesAsString("key"));
     }
 
     private static Given given(String values) throws IOException {

@@ -2,8 +2,6 @@ package redisha.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.marcnuri.helm.DryRun;
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.InstallCommand;
@@ -30,6 +28,8 @@ import redisha.yaml.KeyPath;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
 import redisha.yaml.YamlWriter;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A chart in a folder, and what the real Helm makes of it. The library leaves out hooks, so the test pods are called

@@ -3,8 +3,6 @@ package redisha.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redisha.support.CommandRun;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The safe defaults hold for a new release. Helm and {@code --from} do not let them change an installed one. */
 @Tag("slow")
@@ -44,7 +44,7 @@ class NewDefaultsTest extends Upgrades {
         assertThat(List.of(given.render("cache", "prod"), chart.template("cache", given)))
                 .map(objects -> JSON.valueToTree(objects.get("ConfigMap/cache-redis-ha-configmap"))
                         .at("/data/redis.conf")
-                        .asText())
+                        .asString())
                 .allSatisfy(conf -> assertThat(conf.lines())
                         .filteredOn(line -> line.startsWith("maxmemory"))
                         .containsExactlyInAnyOrder("maxmemory " + size, "maxmemory-policy " + policy));

@@ -3,7 +3,6 @@ package redisha.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -11,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redisha.support.CommandRun;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Helm and {@code --from} refuse to update pods of redisha that are older than 1.10.0, and no others. */
 @Tag("slow")

@@ -2,7 +2,6 @@ package redisha.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -12,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redisha.support.CommandRun;
 import redisha.yaml.YamlReader;
+import tools.jackson.databind.JsonNode;
 
 /** How an update replaces the only proxy of a release, with {@code render} and with Helm. */
 @Tag("slow")
@@ -86,7 +86,7 @@ class OneProxyTest extends Upgrades {
         JsonNode rendered =
                 JSON.valueToTree(YamlReader.read("render", run.output()).get(0).plain());
         return List.of(
-                new Answer(helm.get(PROXY), helm.get("Notes/all").get("text").asText()),
+                new Answer(helm.get(PROXY), helm.get("Notes/all").get("text").asString()),
                 new Answer(rendered, run.errors()));
     }
 

@@ -3,8 +3,6 @@ package redisha.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import redisha.cluster.MockCluster;
 import redisha.support.Cases;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** One key decides for the whole release, the user's other keys win over it, and Helm does the same as redisha. */
 class ShortKeysTest {
@@ -85,7 +85,7 @@ class ShortKeysTest {
         return objects.path("ConfigMap/cache-redis-ha-configmap")
                 .path("data")
                 .path(file)
-                .asText();
+                .asString();
     }
 
     @Test
@@ -109,7 +109,7 @@ class ShortKeysTest {
         assertThat(config(objects, "haproxy.cfg").lines().filter(line -> line.matches(" *bind .*:63.*")))
                 .hasSize(2)
                 .allMatch(line -> line.contains(" ssl crt "));
-        assertThat(objects.findValuesAsText("secretName")).containsOnly("tls");
+        assertThat(objects.findValuesAsString("secretName")).containsOnly("tls");
     }
 
     @Test
@@ -130,7 +130,7 @@ class ShortKeysTest {
         assertThat(objects.path("Certificate/cache-redis-ha").toString())
                 .contains("cache-redis-ha-haproxy.prod.svc")
                 .doesNotContain("CombinedPEM");
-        assertThat(objects.findValuesAsText("secretName")).containsOnly("cache-redis-ha-tls");
+        assertThat(objects.findValuesAsString("secretName")).containsOnly("cache-redis-ha-tls");
     }
 
     @Test
@@ -156,10 +156,8 @@ class ShortKeysTest {
                         .render("cache", "prod"));
 
         assertThat(objects.findParents("image")).hasSizeGreaterThan(11).allSatisfy(container -> {
-            assertThat(container.at("/resources/requests").fieldNames())
-                    .toIterable()
-                    .contains("cpu", "memory");
-            assertThat(container.at("/resources/limits/memory").asText()).isNotEmpty();
+            assertThat(container.at("/resources/requests").propertyNames()).contains("cpu", "memory");
+            assertThat(container.at("/resources/limits/memory").asString()).isNotEmpty();
         });
     }
 

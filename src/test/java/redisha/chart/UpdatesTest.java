@@ -3,8 +3,6 @@ package redisha.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +18,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import redisha.support.Cases;
 import redisha.support.CommandRun;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code helm upgrade}, {@code render --from} and {@code validate --from} get each update of {@code settings/updates.txt}. */
 @Tag("cases")
@@ -115,7 +115,7 @@ class UpdatesTest extends Upgrades {
         String release = shown.equals("stranger") ? "other" : "cache";
         Map<String, Object> rendered = given.render(release, "prod");
         ObjectNode set = stored(release, rendered, members, shown.equals("rollout"));
-        String name = set.at("/metadata/name").asText();
+        String name = set.at("/metadata/name").asString();
         Map<String, ObjectNode> pods = shown.matches("set|bare|stopped") ? Map.of() : pods(name, members);
         List<ObjectNode> objects = new ArrayList<>(pods.values());
         if (!shown.equals("orphans")) {

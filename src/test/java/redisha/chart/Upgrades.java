@@ -1,6 +1,5 @@
 package redisha.chart;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,6 +9,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import redisha.cluster.MockCluster;
 import redisha.support.CommandRun;
+import tools.jackson.databind.ObjectMapper;
 
 /** The base of tests in which the chart looks up what is installed in a cluster. */
 abstract class Upgrades {

@@ -1,7 +1,5 @@
 package redisha.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.mockwebserver.MockWebServer;
@@ -37,6 +35,8 @@ import java.util.stream.Stream;
 import redisha.cluster.NamespaceClient.Kind;
 import redisha.cluster.NamespaceClient.Output;
 import redisha.manifest.Manifest;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** An API server that stores objects, checks their versions, connects to local programs, and fails on demand. */
 public final class MockCluster implements AutoCloseable {
@@ -146,15 +146,15 @@ public final class MockCluster implements AutoCloseable {
     public void reset(String namespace, List<ObjectNode> all) {
         objects.clear();
         for (ObjectNode object : all) {
-            String api = object.path("apiVersion").asText();
+            String api = object.path("apiVersion").asString();
             objects.put(
                     "%s/%s/namespaces/%s/%s/%s"
                             .formatted(
                                     api.contains("/") ? "apis" : "api",
                                     api,
                                     namespace,
-                                    plural(object.path("kind").asText()),
-                                    object.at("/metadata/name").asText()),
+                                    plural(object.path("kind").asString()),
+                                    object.at("/metadata/name").asString()),
                     object);
         }
     }
@@ -208,7 +208,7 @@ public final class MockCluster implements AutoCloseable {
         }
         ObjectNode body = Models.JSON.unmarshal(request.getUtf8Body(), ObjectNode.class);
         if (request.getMethod().equals("POST")) {
-            String created = path + "/" + body.at("/metadata/name").asText();
+            String created = path + "/" + body.at("/metadata/name").asString();
             return objects.containsKey(created) ? status(409) : json(store(created, body));
         }
         ObjectNode old = objects.get(path);
@@ -289,7 +289,7 @@ public final class MockCluster implements AutoCloseable {
     private synchronized ObjectNode store(String path, ObjectNode object) {
         version++;
         ObjectNode metadata = object.withObjectProperty("metadata").put("resourceVersion", "" + version);
-        metadata.putIfAbsent("uid", metadata.textNode("uid-" + version));
+        metadata.putIfAbsent("uid", metadata.stringNode("uid-" + version));
         if (path.contains("/namespaces/")) {
             metadata.put("namespace", NAMESPACE);
         }

@@ -3,7 +3,6 @@ package redisha.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -29,6 +28,7 @@ import redisha.manifest.InstallOrder;
 import redisha.manifest.Manifest;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
+import tools.jackson.databind.ObjectMapper;
 
 class RenderCommandTest {
     private static final String MUCH =

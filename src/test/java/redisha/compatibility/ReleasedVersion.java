@@ -2,8 +2,6 @@ package redisha.compatibility;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,6 +21,8 @@ import redisha.command.Main;
 import redisha.support.GoldenRun;
 import redisha.support.ParsedManifests;
 import redisha.support.RecordedFiles;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What a released version answered: its renderings, and the exit codes and names that users rely on. */
 public record ReleasedVersion(String name) {

@@ -2,14 +2,14 @@ package redisha.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import redisha.support.RenderResult;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The section of docs/operate.md about alerts. */
 class AlertsManualTest {
@@ -24,6 +24,6 @@ class AlertsManualTest {
                 .extracting(id -> rendered.at(id, "metadata.labels.release"))
                 .containsOnly("kube-prometheus-stack");
         JsonNode rules = new ObjectMapper().valueToTree(rendered.at("PrometheusRule/redis-ha", "spec"));
-        assertThat(section).contains(rules.findValuesAsText("alert"));
+        assertThat(section).contains(rules.findValuesAsString("alert"));
     }
 }

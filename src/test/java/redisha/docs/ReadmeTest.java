@@ -3,8 +3,6 @@ package redisha.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -21,6 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 import redisha.build.RepositoryTest;
 import redisha.support.CommandRun;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The commands of the README and the checks that it links to, as they are printed, on the values that it shows. */
 class ReadmeTest {
@@ -117,10 +117,10 @@ class ReadmeTest {
     void the_job_for_gitlab_reports_a_mistake_in_the_file_that_it_keeps() throws IOException {
         JsonNode job = job("script:").path("redisha");
         String command = job.at("/script/3")
-                .asText()
+                .asString()
                 .replace(".redisha/redisha validate .", "validate cache -n shop -f values.yaml")
                 .replace("\"origin/$base\"", "origin/main");
-        Path report = folder.resolve(job.at("/artifacts/reports/junit").asText());
+        Path report = folder.resolve(job.at("/artifacts/reports/junit").asString());
         String withReport = command.replace("junit=" + report.getFileName(), "junit=" + report);
 
         assertThat(command).startsWith(command("validate"));
@@ -133,17 +133,15 @@ class ReadmeTest {
     @Test
     void the_job_for_github_gives_the_action_the_same_options_and_keeps_its_report() {
         JsonNode steps = job("runs-on:").at("/jobs/redisha/steps");
-        JsonNode given = steps.at("/1/with");
+        JsonNode given = steps.at("/2/with");
         Map<String, Map<String, Object>> action = new Yaml().load(RepositoryTest.text(Path.of("action.yml")));
 
-        assertThat(given.fieldNames())
-                .toIterable()
-                .isSubsetOf(action.get("inputs").keySet());
-        assertThat(job("script:").at("/redisha/script/3").asText())
+        assertThat(given.propertyNames()).isSubsetOf(action.get("inputs").keySet());
+        assertThat(job("script:").at("/redisha/script/3").asString())
                 .contains(
-                        "validate " + given.get("paths").asText() + " ",
-                        "--fail-on " + given.get("fail-on").asText());
-        assertThat(steps.at("/2/with/path")).isEqualTo(given.get("junit"));
+                        "validate " + given.get("paths").asString() + " ",
+                        "--fail-on " + given.get("fail-on").asString());
+        assertThat(steps.at("/3/with/path")).isEqualTo(given.get("junit"));
     }
 
     @Test

@@ -2,8 +2,6 @@ package redisha.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +10,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import redisha.alerts.AlertsTest;
 import redisha.support.RenderResult;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Each alert leads to a section of docs/runbook.md, and the page uses only files that a member has. */
 class RunbookTest {
@@ -23,11 +23,11 @@ class RunbookTest {
         assertThat(annotations("prometheusRule.runbookUrl=" + URL))
                 .hasSizeGreaterThan(1)
                 .allSatisfy(alert -> {
-                    String link = alert.path("runbook_url").asText();
+                    String link = alert.path("runbook_url").asString();
                     assertThat(link).startsWith(URL + "#");
                     String section = link.substring(URL.length() + 1);
                     assertThat(LinksTest.anchors(PAGE)).contains(section);
-                    assertThat(alert.path("description").asText()).contains(PAGE + "#" + section + " ");
+                    assertThat(alert.path("description").asString()).contains(PAGE + "#" + section + " ");
                 });
     }
 

@@ -3,9 +3,6 @@ package redisha.incluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.InputStream;
@@ -30,6 +27,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import redisha.command.Main;
 import redisha.support.GoldenRun;
 import redisha.support.Namespace;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What redisha renders, run by a real Kubernetes. {@code ./verify -Pcluster} runs these tests, the plain build does not. */
 @Tag("cluster")
@@ -207,7 +206,7 @@ public class ClusterTest {
         Map<String, Integer> before = new LinkedHashMap<>();
         JsonNode containers = json(release.kubectl("get pod -o json " + pod)).at("/spec/containers");
         for (JsonNode container : containers) {
-            String name = container.path("name").asText();
+            String name = container.path("name").asString();
             before.put(name, processes(pod, name).size());
             for (String kind : List.of("livenessProbe", "readinessProbe")) {
                 JsonNode command = container.at("/" + kind + "/exec/command");
@@ -216,7 +215,7 @@ public class ClusterTest {
                             HOUR / container.at("/" + kind + "/periodSeconds").asInt();
                     String loop = "for call in $(seq " + calls + "); do \"$@\"; done >/dev/null 2>&1; true";
                     List<String> words = new ArrayList<>();
-                    command.forEach(word -> words.add(word.asText()));
+                    command.forEach(word -> words.add(word.asString()));
                     release.shell(pod, name, loop, words);
                 }
             }
@@ -248,8 +247,9 @@ public class ClusterTest {
             List<String> predicted = new ArrayList<>();
             for (JsonNode placement :
                     json(redisha(1, "capacity -o json" + values)).at("/install/placements")) {
-                if (placement.has("sentence") && placement.path("pod").asText().contains("-server-")) {
-                    predicted.add(placement.path("sentence").asText());
+                if (placement.has("sentence")
+                        && placement.path("pod").asString().contains("-server-")) {
+                    predicted.add(placement.path("sentence").asString());
                 }
             }
             assertThat(predicted).isNotEmpty();
@@ -329,11 +329,7 @@ public class ClusterTest {
     }
 
     private static JsonNode json(String text) {
-        try {
-            return new ObjectMapper().readTree(text);
-        } catch (JsonProcessingException e) {
-            throw new AssertionError(text, e);
-        }
+        return new ObjectMapper().readTree(text);
     }
 
     private static String redisha(int exitCode, String commandLine) {

@@ -3,8 +3,6 @@ package redisha.incluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,6 +24,8 @@ import redisha.support.Checkout;
 import redisha.support.GoldenRun;
 import redisha.support.Namespace;
 import redisha.support.Programs;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** {@code redisha drill --live} on a release in a real cluster whose namespace has the strictest pod security. */
 @Tag("cluster")

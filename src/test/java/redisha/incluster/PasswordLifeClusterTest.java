@@ -4,9 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -23,6 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import redisha.support.Namespace;
 import redisha.yaml.JsonWriter;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What each step of Helm does to the passwords of Redis and Sentinel. No pod starts: the test reads the Secrets that pods would mount. */
 @Tag("cluster")
@@ -229,17 +228,17 @@ class PasswordLifeClusterTest {
         private List<String> passwords() {
             List<String> passwords = new ArrayList<>();
             for (JsonNode volume : get("statefulset " + name + "-server").at("/spec/template/spec/volumes")) {
-                if (volume.path("name").asText().equals("redisha-passwords")) {
+                if (volume.path("name").asString().equals("redisha-passwords")) {
                     for (JsonNode source : volume.findValues("secret")) {
                         JsonNode data =
-                                get("secret " + source.path("name").asText()).path("data");
-                        source.findValuesAsText("key")
+                                get("secret " + source.path("name").asString()).path("data");
+                        source.findValuesAsString("key")
                                 .forEach(key -> passwords.add(
                                         data.has(key)
                                                 ? new String(
                                                         Base64.getDecoder()
                                                                 .decode(data.get(key)
-                                                                        .asText()),
+                                                                        .asString()),
                                                         UTF_8)
                                                 : GONE));
                     }
@@ -257,11 +256,7 @@ class PasswordLifeClusterTest {
         }
 
         private JsonNode get(String object) {
-            try {
-                return JSON.readTree(namespace.kubectl("get " + object + " --ignore-not-found -o json"));
-            } catch (JsonProcessingException e) {
-                throw new AssertionError(e);
-            }
+            return JSON.readTree(namespace.kubectl("get " + object + " --ignore-not-found -o json"));
         }
     }
 }

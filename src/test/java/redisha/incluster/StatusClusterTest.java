@@ -3,14 +3,11 @@ package redisha.incluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -34,6 +31,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import redisha.command.Main;
 import redisha.support.GoldenRun;
 import redisha.support.Namespace;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** {@code redisha status} names what is wrong with a release in a real cluster, and the command that it prints ends it. */
 @Tag("cluster")
@@ -187,7 +186,7 @@ class StatusClusterTest {
     @Tag("long")
     @Test
     void the_watch_shows_who_takes_over() {
-        String master = awaitHealthy(release()).path("master").asText();
+        String master = awaitHealthy(release()).path("master").asString();
         ByteArrayOutputStream frames = new ByteArrayOutputStream();
         AtomicBoolean closed = new AtomicBoolean();
         PrintStream out = new PrintStream(new FilterOutputStream(frames) {
@@ -227,7 +226,7 @@ class StatusClusterTest {
             try (Namespace other = install(kind)) {
                 breaks(other, "");
                 String node = other.kubectl("get pod -o jsonpath={.spec.nodeName} "
-                        + awaitHealthy(other).path("master").asText());
+                        + awaitHealthy(other).path("master").asString());
                 shell(power + " crash " + node);
                 try {
                     heal("node-lost", cures("node-lost", other), other);
@@ -247,13 +246,13 @@ class StatusClusterTest {
         breaks(namespace, commands);
         heal(states, cures(states, namespace), namespace);
         shell("N=" + namespace + "\n" + WORDS + "redis "
-                + awaitHealthy(namespace).path("master").asText() + " del kept | grep -x 1");
+                + awaitHealthy(namespace).path("master").asString() + " del kept | grep -x 1");
     }
 
     private static void breaks(Namespace namespace, String commands) {
         JsonNode before = awaitHealthy(namespace);
-        String master = before.path("master").asText();
-        List<String> replicas = before.path("members").findValuesAsText("pod");
+        String master = before.path("master").asString();
+        List<String> replicas = before.path("members").findValuesAsString("pod");
         replicas.remove(master);
         shell("N=%s MASTER=%s REPLICA=%s OTHER=%s\n".formatted(namespace, master, replicas.get(0), replicas.get(1))
                 + WORDS
@@ -267,8 +266,8 @@ class StatusClusterTest {
             Namespace.await("status names " + state, () -> {
                 JsonNode now = status(namespace);
                 for (JsonNode each : now.path("states")) {
-                    if (each.path("id").asText().equals(state)) {
-                        each.path("cures").forEach(cure -> cures.add(cure.asText()));
+                    if (each.path("id").asString().equals(state)) {
+                        each.path("cures").forEach(cure -> cures.add(cure.asString()));
                         return "";
                     }
                 }
@@ -283,7 +282,7 @@ class StatusClusterTest {
         for (Namespace namespace : namespaces) {
             Namespace.await("nothing of " + states + " after " + cures, () -> {
                 JsonNode now = status(namespace);
-                List<String> left = now.path("states").findValuesAsText("id");
+                List<String> left = now.path("states").findValuesAsString("id");
                 left.retainAll(List.of(states.split(" ")));
                 return left.isEmpty() && now.has("states") ? "" : summary(now);
             });
@@ -299,8 +298,8 @@ class StatusClusterTest {
             now.path("states")
                     .findValues("cures")
                     .forEach(cures -> cures.forEach(cure -> {
-                        if (cure.asText().contains(" config set ")) {
-                            shell(cure.asText());
+                        if (cure.asString().contains(" config set ")) {
+                            shell(cure.asString());
                         }
                     }));
             return now.path("healthy").asBoolean() ? "" : summary(now);
@@ -324,11 +323,7 @@ class StatusClusterTest {
     }
 
     private static JsonNode status(Namespace namespace) {
-        try {
-            return new ObjectMapper().readTree(run(-1, "status -o json -n " + namespace));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new ObjectMapper().readTree(run(-1, "status -o json -n " + namespace));
     }
 
     /** @param exitCode negative for any */

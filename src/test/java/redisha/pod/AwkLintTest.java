@@ -55,6 +55,7 @@ class AwkLintTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '#',
+            commentCharacter = '\0',
             quoteCharacter = '~',
             textBlock =
                     """
@@ -79,6 +80,7 @@ class AwkLintTest {
     @Tag("servers")
     @CsvSource(
             delimiter = '#',
+            commentCharacter = '\0',
             quoteCharacter = '~',
             textBlock =
                     """

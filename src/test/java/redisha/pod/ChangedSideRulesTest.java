@@ -27,6 +27,7 @@ class ChangedSideRulesTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '#',
+            commentCharacter = '\0',
             quoteCharacter = '`',
             textBlock =
                     """

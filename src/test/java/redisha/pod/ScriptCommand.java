@@ -2,8 +2,6 @@ package redisha.pod;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -14,6 +12,8 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import redisha.support.Programs;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * A command of a shell script, as shfmt parses the script: a condition, whose exit code decides something, or a step, which is
@@ -113,8 +113,8 @@ record ScriptCommand(String function, int start, int end, String text, boolean i
                     visit(node.get(i), function, isTested && i == node.size() - 1, mayBeStep);
                 }
             } else {
-                String type = node.path("Type").asText();
-                String name = type.equals("FuncDecl") ? node.at("/Name/Value").asText() : function;
+                String type = node.path("Type").asString();
+                String name = type.equals("FuncDecl") ? node.at("/Name/Value").asString() : function;
                 boolean hasSteps = mayBeStep && !type.matches("CmdSubst|BinaryCmd");
                 node.properties()
                         .forEach(field ->
@@ -134,7 +134,7 @@ record ScriptCommand(String function, int start, int end, String text, boolean i
             if (script.startsWith("&&", operator) || script.startsWith("||", operator)) {
                 visit(command.get("X"), function, !text.endsWith("|| true"), mayBeStep);
                 visit(command.get("Y"), function, isTested, mayBeStep);
-            } else if (command.path("Type").asText().equals("Block")) {
+            } else if (command.path("Type").asString().equals("Block")) {
                 visit(command.get("Stmts"), function, isTested, mayBeStep);
             } else if (text.contains("<<") && statement.findValue("Hdoc") != null && !command.has("Body")) {
                 // Nothing can be put around a command with a here-document.
@@ -152,7 +152,7 @@ record ScriptCommand(String function, int start, int end, String text, boolean i
         /** Such a command is there for its exit code, also as the last one of a function. */
         private static boolean isTest(JsonNode statement, String text) {
             return statement.has("Negated")
-                    || statement.at("/Cmd/Type").asText().matches("CallExpr|BinaryCmd")
+                    || statement.at("/Cmd/Type").asString().matches("CallExpr|BinaryCmd")
                             && text.matches("(?s)\\[ .*|(is|has)_\\w+.*|.*\\bgrep -q.*|.*\\bawk .*END \\{.* exit .*");
         }
 
@@ -162,7 +162,7 @@ record ScriptCommand(String function, int start, int end, String text, boolean i
                 return isStep(statement.at("/Cmd/Y"));
             }
             JsonNode word = statement.at("/Cmd/Args/0");
-            if (!statement.at("/Cmd/Type").asText().equals("CallExpr") || word.isMissingNode()) {
+            if (!statement.at("/Cmd/Type").asString().equals("CallExpr") || word.isMissingNode()) {
                 return false;
             }
             boolean writes = false;

@@ -95,6 +95,7 @@ class ScriptLayersTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '#',
+            commentCharacter = '\0',
             quoteCharacter = '~',
             textBlock =
                     """

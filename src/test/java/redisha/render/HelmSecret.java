@@ -1,6 +1,5 @@
 package redisha.render;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -14,6 +13,7 @@ import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 import redisha.yaml.YamlReader;
+import tools.jackson.databind.ObjectMapper;
 
 /** The Secret in which Helm stores a release: JSON, compressed as far as gzip can, in base64. */
 final class HelmSecret {

@@ -2,7 +2,6 @@ package redisha.render;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +21,7 @@ import redisha.manifest.Manifest;
 import redisha.support.CommandRun;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
+import tools.jackson.databind.ObjectMapper;
 
 /** What users get to review, and how large it may be. These limits are never raised: a new mechanism replaces an old one. */
 @Tag("slow")

@@ -2,8 +2,6 @@ package redisha.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +13,8 @@ import org.junit.jupiter.params.provider.FieldSource;
 import redisha.capacity.Question;
 import redisha.report.CapacityReport.Answer;
 import redisha.support.GoldenFile;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** {@code src/test/resources/report/capacity/CASE} holds what is written; {@code -Dgolden.update=true} writes it. */
 class CapacityReportTest {

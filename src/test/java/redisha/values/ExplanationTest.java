@@ -73,13 +73,14 @@ class ExplanationTest {
     @ParameterizedTest(name = "[{0}]")
     @CsvSource(
             delimiter = '|',
+            quoteCharacter = '~',
             textBlock =
                     """
                     redis.prot           | Did you mean 'redis.port'? 'redisha explain redis' lists the keys.
                     hapoxy.service.type  | Did you mean 'haproxy.service.type'? 'redisha explain' lists the keys.
                     hapoxy.servce        | Did you mean 'haproxy'? 'redisha explain' lists the keys.
                     zzzzzz               | 'redisha explain' lists the keys.
-                    ''                   | 'redisha explain' lists the keys.
+                    ~~                   | 'redisha explain' lists the keys.
                     redis.               | 'redisha explain redis' lists the keys.
                     .redis               | 'redisha explain' lists the keys.
                     redis.config.        | 'redisha explain redis.config' lists the keys.

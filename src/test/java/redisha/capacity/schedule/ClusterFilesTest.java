@@ -223,7 +223,7 @@ class ClusterFilesTest {
                         "JSON with a comma too many",
                         "{\n \"kind\": \"List\",}",
                         "redisha: <stdin>:2:17: not JSON (byte 18): Unexpected character ('}' (code 125)): was expecting"
-                                + " double-quote to start field name. Give what kubectl prints with '-o json'."),
+                                + " double-quote to start property name. Give what kubectl prints with '-o json'."),
                 fault(
                         "a node without allocatable",
                         "[{\"apiVersion\": \"v1\", \"kind\": \"Node\", \"metadata\": {\"name\": \"a\"}}]",

@@ -2,8 +2,6 @@ package redisha.drill.stage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -14,6 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import redisha.yaml.YamlReader;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** starts.txt leaves out no scenario and no key that changes what pods run, and it is right about what is refused. */
 @Tag("slow")
@@ -69,7 +69,7 @@ class StartCasesTest {
             }
         }
         JsonNode type = schema.path("type");
-        return switch (type.path(0).asText(type.asText())) {
+        return switch (type.path(0).asString(type.asString())) {
             case "boolean" -> Stream.of(alone(key, String.valueOf(!usual.asBoolean())));
             case "integer" -> Stream.of(alone(key, String.valueOf(usual.asInt() + 1)));
             case "string" -> Stream.of(alone(key, "\"7s\""));

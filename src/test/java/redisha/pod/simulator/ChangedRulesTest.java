@@ -25,6 +25,7 @@ class ChangedRulesTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '#',
+            commentCharacter = '\0',
             quoteCharacter = '`',
             textBlock =
                     """

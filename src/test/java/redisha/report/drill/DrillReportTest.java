@@ -2,8 +2,6 @@ package redisha.report.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import redisha.report.Style;
 import redisha.support.GoldenFile;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** {@code src/test/resources/report/drill/CASE} holds what is written; {@code -Dgolden.update=true} writes it. */
 class DrillReportTest {
@@ -52,7 +52,7 @@ class DrillReportTest {
         JsonNode json = new ObjectMapper().readTree(DrillReport.Format.json.write(report, Style.PLAIN));
 
         assertThat(json.at("/summary/kept").booleanValue()).isEqualTo(report.kept());
-        assertThat(json.findValuesAsText("seed")).hasSize(report.runs().size());
+        assertThat(json.findValuesAsString("seed")).hasSize(report.runs().size());
         assertThat(json.findValues("events").stream().mapToInt(JsonNode::size).sum())
                 .isEqualTo(report.runs().stream()
                         .mapToInt(run -> run.timeline().events().size())

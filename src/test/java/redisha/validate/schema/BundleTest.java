@@ -2,8 +2,6 @@ package redisha.validate.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -15,6 +13,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redisha.finding.Finding;
 import redisha.manifest.Manifest;
 import redisha.repository.ManifestFiles;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What holds for the schemas of every minor version, however they were made. */
 class BundleTest {
@@ -31,11 +31,11 @@ class BundleTest {
                 new ObjectMapper().readTree(new Bundle(minor).json()).get("$defs");
 
         for (JsonNode definition : definitions) {
-            if (definition.path("type").asText().equals("object") && definition.has("properties")) {
+            if (definition.path("type").asString("").equals("object") && definition.has("properties")) {
                 assertThat(definition.get("additionalProperties").toString()).isEqualTo("false");
             }
         }
-        for (String reference : definitions.findValuesAsText("$ref")) {
+        for (String reference : definitions.findValuesAsString("$ref")) {
             // Empty is that of the schemas in a CustomResourceDefinition, which have a property of this name.
             assertThat(reference.isEmpty() || definitions.has(reference.substring("#/$defs/".length())))
                     .as(reference)

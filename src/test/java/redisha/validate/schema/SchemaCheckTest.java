@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import redisha.finding.Finding;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
+import tools.jackson.core.JacksonException;
 
 class SchemaCheckTest {
     private static final SchemaCheck CHECK = SchemaCheck.of(
@@ -194,7 +195,7 @@ class SchemaCheckTest {
 
     @Test
     void a_schema_that_is_not_json_is_a_bug_of_redisha() {
-        assertThatThrownBy(() -> SchemaCheck.of("{", "x")).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> SchemaCheck.of("{", "x")).isInstanceOf(JacksonException.class);
     }
 
     private static Tree tree(String yaml) {
