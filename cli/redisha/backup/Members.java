@@ -96,7 +96,7 @@ record Members(Member master, List<Member> replicas) {
     static Members of(NamespaceClient client, LiveRelease release, String otherwise) {
         List<String> failures = new ArrayList<>();
         List<Member> members = askAll(client, release, failures);
-        String failure = failures.isEmpty() ? "" : "; " + failures.get(failures.size() - 1);
+        String failure = failures.isEmpty() ? "" : "; " + failures.getLast();
         List<Member> masters =
                 members.stream().filter(each -> each.info.isMaster()).toList();
         if (masters.size() != 1) {

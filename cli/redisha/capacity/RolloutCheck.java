@@ -76,7 +76,7 @@ record RolloutCheck(RunningPods running) {
                     stuck = placement;
                 }
             } else if (goes) {
-                running.delete(old.remove(old.size() - 1));
+                running.delete(old.removeLast());
                 if (stuck != null) {
                     running.delete(set.next().get(--made).pod());
                     stuck = null;

@@ -62,7 +62,7 @@ public record ServerFile(
 
         /** The last argument; in a line of Sentinel it follows the group. */
         public String value() {
-            return arguments.isEmpty() ? "" : arguments.get(arguments.size() - 1);
+            return arguments.isEmpty() ? "" : arguments.getLast();
         }
 
         /** The words in the first argument. */

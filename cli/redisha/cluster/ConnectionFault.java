@@ -44,7 +44,7 @@ record ConnectionFault(Class<? extends Throwable> sign, String problem, String h
         List<Throwable> chain = Stream.iterate((Throwable) failure, each -> each != null, Throwable::getCause)
                 .toList();
         // A credential plugin has failed while a token was renewed.
-        if (chain.get(chain.size() - 1) instanceof UserError login) {
+        if (chain.getLast() instanceof UserError login) {
             return login;
         }
         return KNOWN.stream()
@@ -52,9 +52,7 @@ record ConnectionFault(Class<? extends Throwable> sign, String problem, String h
                 .findFirst()
                 .map(fault -> new UserError(server + ": " + fault.problem + fault.detail(chain), fault.hint))
                 .orElseGet(() -> new UserError(
-                        server + ": the connection broke: "
-                                + chain.get(chain.size() - 1).getMessage(),
-                        IS_IT_UP));
+                        server + ": the connection broke: " + chain.getLast().getMessage(), IS_IT_UP));
     }
 
     /** For errors of TLS, the message of the JDK says more. */

@@ -161,7 +161,7 @@ public final class NamespaceClient implements AutoCloseable {
     private List<Manifest> list(Kind kind, String path) {
         Request request = request("list", kind.type.plural(), "");
         List<Manifest> objects = request.objects(path);
-        if (objects.isEmpty() || !objects.get(objects.size() - 1).kind().endsWith("List")) {
+        if (objects.isEmpty() || !objects.getLast().kind().endsWith("List")) {
             throw request.unknown("the answer is not a list of Kubernetes");
         }
         return objects.subList(0, objects.size() - 1);

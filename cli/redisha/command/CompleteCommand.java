@@ -34,7 +34,7 @@ final class CompleteCommand extends Command {
             CommandLine verb = command.subcommands().get(word);
             command = verb == null ? command : verb.getCommandSpec();
         }
-        String last = words.isEmpty() ? "" : words.get(words.size() - 1);
+        String last = words.isEmpty() ? "" : words.getLast();
         OptionSpec option = words.size() < 2 ? null : command.optionsMap().get(words.get(words.size() - 2));
         if (option != null && option.arity().max() > 0) {
             printValues(option, last);

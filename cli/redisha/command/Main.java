@@ -89,7 +89,7 @@ public final class Main {
             HelpSections.replaceIn(program);
             exitCode = program.setOut(output)
                     .setErr(errors)
-                    .setUsageHelpWidth(columns == 0 ? Text.WIDTH : Math.max(NARROWEST, Math.min(WIDEST, columns)))
+                    .setUsageHelpWidth(columns == 0 ? Text.WIDTH : Math.clamp(columns, NARROWEST, WIDEST))
                     .setColorScheme(CommandLine.Help.defaultColorScheme(colours))
                     .setParameterExceptionHandler(handler)
                     .setExecutionExceptionHandler(handler)

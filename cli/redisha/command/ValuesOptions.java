@@ -190,7 +190,7 @@ final class ValuesOptions {
 
     /** The place for a problem of the values as a whole. */
     Position place() {
-        return Position.of(files.isEmpty() ? "values" : files.get(files.size() - 1));
+        return Position.of(files.isEmpty() ? "values" : files.getLast());
     }
 
     /** Takes the manifests out of the files, since users of kubectl give those with {@code -f}, and adds them to others. */
@@ -253,9 +253,9 @@ final class ValuesOptions {
     /** A name for what is given: that of the last file, or of the last profile. */
     String title() {
         if (!files.isEmpty()) {
-            return fileName(files.get(files.size() - 1));
+            return fileName(files.getLast());
         }
-        return profiles.isEmpty() ? Profile.STANDARD : profiles.get(profiles.size() - 1);
+        return profiles.isEmpty() ? Profile.STANDARD : profiles.getLast();
     }
 
     /** The name of a file without its folder; standard input is {@code -}. */

@@ -94,7 +94,7 @@ final class Policies {
             old.take(key).forEach((rest, setting) -> {
                 given.add(setting);
                 List<String> path = KeyPath.keys(key + rest);
-                labels.put(path.get(path.size() - 1), setting.text());
+                labels.put(path.getLast(), setting.text());
             });
         } else if (!old.state(key).isEmpty()) {
             remarks.refuse(old.at(key).orElseThrow(), "must be a map of labels", "Write one such as {team: shop}.");

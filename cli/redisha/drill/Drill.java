@@ -38,7 +38,7 @@ public record Drill(RunningRelease release, Recorder recorder, Await await, Cons
             progress.accept(run.toString());
             Timeline timeline = timeline(settings.apply(run));
             timelines.accept(timeline);
-            boolean last = run == runs.get(runs.size() - 1);
+            boolean last = run == runs.getLast();
             boolean recovered = !timeline.events(Event.Kind.HEALTHY).isEmpty()
                     && timeline.events(Event.Kind.OTHER_CONTENTS).isEmpty();
             if (!recovered || !last && !isHealthy()) {

@@ -252,11 +252,8 @@ final class FaultRun implements FaultTarget {
 
     @Override
     public CompletableFuture<Void> inBackground(Runnable work) {
-        return CompletableFuture.runAsync(work, task -> {
-            Thread thread = new Thread(task, "drill step");
-            thread.setDaemon(true);
-            thread.start();
-        });
+        return CompletableFuture.runAsync(
+                work, Thread.ofPlatform().name("drill step").daemon()::start);
     }
 
     @Override

@@ -167,7 +167,7 @@ public final class Secret {
 
     /** Whether the next word of a command is a secret. */
     public static boolean follows(List<String> words) {
-        String option = words.isEmpty() ? "" : words.get(words.size() - 1);
+        String option = words.isEmpty() ? "" : words.getLast();
         if (option.equals("-a")) {
             // Without a program, that of the image gets it, which may be redis-cli.
             return words.get(0).startsWith("-") || words.stream().anyMatch(CLIENT.asPredicate());

@@ -71,7 +71,7 @@ final class Charts {
             return values.exists();
         }
         Parent outer = parents.get(0);
-        String ours = parents.get(parents.size() - 1).key();
+        String ours = parents.getLast().key();
         return Stream.of(("global,tags," + outer.dependency().at("condition").written()).split(","))
                         .anyMatch(path -> values.at(path.strip().split("\\.")).exists())
                 || values.entries().keySet().stream()
@@ -229,7 +229,7 @@ final class Charts {
 
     /** Whether the outermost of these parents has our section, which only the innermost one reads. */
     private static boolean warnsOfHighSection(List<Parent> parents, List<Section> layers, ValueLayers values) {
-        String ours = parents.get(parents.size() - 1).key();
+        String ours = parents.getLast().key();
         String path = parents.stream().map(Parent::key).collect(Collectors.joining("."));
         List<Tree.Entry> misplaced = layers.stream()
                 .flatMap(layer -> layer.beside().stream())

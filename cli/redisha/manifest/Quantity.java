@@ -66,7 +66,7 @@ public record Quantity(BigDecimal number, Notation notation) implements Comparab
         BigDecimal number = new BigDecimal(form.group("number"));
         if (form.group("exponent") != null) {
             // Beyond a thousand digits every number is rounded or capped to the same.
-            long exponent = Math.max(-1000, Math.min(1000, Long.parseLong(form.group("exponent"))));
+            long exponent = Math.clamp(Long.parseLong(form.group("exponent")), -1000, 1000);
             return Optional.of(new Quantity(number.scaleByPowerOfTen((int) exponent), Notation.EXPONENT));
         }
         if (form.group("binary") != null) {

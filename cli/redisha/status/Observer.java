@@ -55,11 +55,8 @@ public final class Observer implements AutoCloseable {
     private final ClusterSource source;
     private final OwnerSearch owners;
     private final DiskWaits diskWaits = new DiskWaits();
-    private final ExecutorService parallel = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "observer");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService parallel = Executors.newCachedThreadPool(
+            Thread.ofPlatform().name("observer").daemon().factory());
 
     /** The last questions, by pod and program. */
     private final Map<String, Asked> asked = new HashMap<>();

@@ -5,7 +5,6 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -305,12 +304,11 @@ final class PodQuestions {
     /** The last lines of Redis about a subject, newest first. */
     private List<String> lines(LivePod pod, Pattern subject, int tail) {
         String container = pod.container(Program.REDIS).orElseThrow().name();
-        List<String> lines = new ArrayList<>(log(pod, container, false, tail)
+        return log(pod, container, false, tail)
                 .lines()
                 .filter(subject.asPredicate())
-                .toList());
-        Collections.reverse(lines);
-        return lines;
+                .toList()
+                .reversed();
     }
 
     private Consumer<Answers> volume(LivePod pod) throws IOException {

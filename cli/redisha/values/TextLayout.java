@@ -55,7 +55,7 @@ public final class TextLayout {
                 start.append(padded(row.get(column), width)).append("  ");
             }
             String lead = start.toString();
-            for (String line : lines(row.get(row.size() - 1), WIDTH - start.length())) {
+            for (String line : lines(row.getLast(), WIDTH - start.length())) {
                 text.append((lead + line).stripTrailing()).append('\n');
                 lead = " ".repeat(start.length());
             }

@@ -283,9 +283,7 @@ public final class ValuesReader {
         List<String> keys = KeyPath.keys(finding.subject());
         Position start = finding.where();
         Position end = new Position(
-                start.source(),
-                start.line(),
-                start.column() + keys.get(keys.size() - 1).length());
+                start.source(), start.line(), start.column() + keys.getLast().length());
         Tree value = merged.at(finding.subject());
         return finding.rule().equals(UNKNOWN_KEY)
                         && MergedValues.isNull(value)

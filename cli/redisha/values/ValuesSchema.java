@@ -166,7 +166,7 @@ public final class ValuesSchema {
     /** Whether an unknown key looks like a known one with a typo, in a wrong place or with dots for nesting. */
     boolean resemblesKey(String path) {
         List<String> steps = KeyPath.keys(path);
-        String name = steps.get(steps.size() - 1);
+        String name = steps.getLast();
         List<String> above = steps.subList(0, steps.size() - 1);
         Optional<Key> map = Optional.of(root);
         for (String step : above) {

@@ -27,7 +27,7 @@ final class Problems {
 
     void addRepeated(String key, Position where, String problem, String hint) {
         add(where, problem, hint);
-        repeated.add(new RepeatedKey(key, found.get(found.size() - 1)));
+        repeated.add(new RepeatedKey(key, found.getLast()));
     }
 
     /** A problem after which nothing can be read; to be thrown. */
@@ -37,8 +37,7 @@ final class Problems {
 
     /** The same; left out where an earlier problem of the same line is the cause. */
     UserError fatal(Finding problem) {
-        if (found.isEmpty()
-                || found.get(found.size() - 1).where().line() != problem.where().line()) {
+        if (found.isEmpty() || found.getLast().where().line() != problem.where().line()) {
             found.add(problem);
         }
         return error();

@@ -103,7 +103,7 @@ record Change(List<String> settings, List<Node> nodes, List<Action> actions, Str
         }
 
         Change largest() {
-            return changes.get(changes.size() - 1);
+            return changes.getLast();
         }
 
         /** The smallest step that is enough, if any is. */

@@ -50,7 +50,7 @@ final class PlainNodes {
         zones(text).forEach((zone, count) -> addNodes(nodes, zone, count));
         String names = nodes.size() == 1
                 ? nodes.get(0).name()
-                : nodes.get(0).name() + " to " + nodes.get(nodes.size() - 1).name();
+                : nodes.get(0).name() + " to " + nodes.getLast().name();
         String source = OPTION + " " + text;
         return new ClusterSource.Snapshot(
                 source,

@@ -53,7 +53,7 @@ final class OldCopy extends Fault {
             }
             case 1 -> {
                 PowerCut.cutPower(release, newer.get(0), newer);
-                StagePod absent = newer.get(newer.size() - 1);
+                StagePod absent = newer.getLast();
                 release.repairLater(
                         absent, "its node is back", () -> release.stage().recover(absent));
                 bootApart(release, List.of(old), newer.subList(0, newer.size() - 1));

@@ -83,8 +83,7 @@ final class RandomRun {
             case REWRITE -> rewrite(step, aim(step));
             case CUT_NETWORK -> cut(step, victim(step));
             case POWER_CUT -> cutPower(step);
-            case DELETE_PROXY ->
-                delete(step, stage.proxies().get(stage.proxies().size() - 1));
+            case DELETE_PROXY -> delete(step, stage.proxies().getLast());
             case REPLICATE_THROUGH_SERVICE -> replicateThroughService(step);
             case REPLICATE_DIRECTLY -> replicateDirectly(step, aim(step));
             case CONFIG_SET, REPLICAOF -> type(step, victim(step));

@@ -69,7 +69,7 @@ final class RandomSlowDisk extends Fault {
         setDisks(release, save, load);
         List<RandomStep> steps = plan(release);
         new RandomRun(release, minority(release)).run(steps.subList(0, steps.size() - 1));
-        stopAll(release, steps.get(steps.size() - 1));
+        stopAll(release, steps.getLast());
         RandomFaults.close(release, steps, RandomRun.diskSettings(save, load));
     }
 

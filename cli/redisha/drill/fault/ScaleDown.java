@@ -24,7 +24,7 @@ final class ScaleDown extends Fault {
     @Override
     public void prepare(FaultTarget release) {
         List<StagePod> members = release.stage().members();
-        release.promote(members.get(members.size() - 1));
+        release.promote(members.getLast());
     }
 
     @Override

@@ -119,7 +119,7 @@ record Stranger(FaultTarget release, RandomStep step) {
             if (servers.isEmpty() || lines[i].equals("name")) {
                 servers.add(new LinkedHashMap<>());
             }
-            servers.get(servers.size() - 1).put(lines[i], lines[i + 1]);
+            servers.getLast().put(lines[i], lines[i + 1]);
         }
         return servers;
     }

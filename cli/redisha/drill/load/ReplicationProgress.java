@@ -36,7 +36,7 @@ final class ReplicationProgress {
                 .filter(each -> !each.member.equals(member) && each.history.equals(history) && each.offset <= offset)
                 .toList();
         if (!reached.isEmpty()) {
-            MasterOffset last = reached.get(reached.size() - 1);
+            MasterOffset last = reached.getLast();
             recorder.happens(last.member, Event.Kind.REPLICATED, Long.toString((long) last.asked));
             ahead.removeAll(reached);
         }

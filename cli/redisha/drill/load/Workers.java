@@ -11,11 +11,11 @@ final class Workers implements AutoCloseable {
     private volatile Throwable failure;
 
     void start(String name, Runnable work) {
-        Thread thread = new Thread(work, "drill " + name);
-        thread.setDaemon(true);
-        thread.setUncaughtExceptionHandler((where, what) -> failure = what);
-        threads.add(thread);
-        thread.start();
+        threads.add(Thread.ofPlatform()
+                .name("drill " + name)
+                .daemon()
+                .uncaughtExceptionHandler((_, what) -> failure = what)
+                .start(work));
     }
 
     /**

@@ -54,21 +54,16 @@ interface Loop extends AutoCloseable {
 
         private final LongSupplier nanos;
         private final Set<CompletableFuture<?>> waiting = ConcurrentHashMap.newKeySet();
-        private final ScheduledThreadPoolExecutor loop =
-                new ScheduledThreadPoolExecutor(1, task -> daemon(task, "stage"));
+        private final ScheduledThreadPoolExecutor loop = new ScheduledThreadPoolExecutor(
+                1, Thread.ofPlatform().name("stage").daemon().factory());
         private volatile Throwable failure;
-        private final ExecutorService others = Executors.newCachedThreadPool(task -> daemon(task, "stage-waits"));
+        private final ExecutorService others = Executors.newCachedThreadPool(
+                Thread.ofPlatform().name("stage-waits").daemon().factory());
 
         /** @param nanos a clock that only goes forward */
         RealTime(LongSupplier nanos) {
             this.nanos = nanos;
             loop.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        }
-
-        private static Thread daemon(Runnable task, String name) {
-            Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
         }
 
         @Override

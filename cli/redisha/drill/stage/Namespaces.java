@@ -89,14 +89,10 @@ public record Namespaces(Process process) implements AutoCloseable {
      */
     public static String receivePlan(InputStream input) throws IOException {
         String plan = readPlan(input);
-        Thread watch = new Thread(
-                () -> {
-                    Processes.copy(input, OutputStream.nullOutputStream());
-                    Processes.halt(ABANDONED);
-                },
-                "end of input");
-        watch.setDaemon(true);
-        watch.start();
+        Thread.ofPlatform().name("end of input").daemon().start(() -> {
+            Processes.copy(input, OutputStream.nullOutputStream());
+            Processes.halt(ABANDONED);
+        });
         return plan;
     }
 

@@ -27,7 +27,8 @@ final class Processes {
 
     private static final File NOTHING = new File("/dev/null");
 
-    private static final Executor READERS = Executors.newCachedThreadPool(Processes::daemon);
+    private static final Executor READERS = Executors.newCachedThreadPool(
+            Thread.ofPlatform().name("drill-reader").daemon().factory());
 
     /** Starts a program without input; its errors go where its output goes. */
     static Process start(List<String> command, Map<String, String> environment) {
@@ -128,11 +129,5 @@ final class Processes {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private static Thread daemon(Runnable work) {
-        Thread thread = new Thread(work, "drill-reader");
-        thread.setDaemon(true);
-        return thread;
     }
 }

@@ -88,7 +88,7 @@ public record AttemptCounts(
                 writes.get(0).route(),
                 server,
                 writes.size(),
-                new Span(writes.get(0).end(), writes.get(writes.size() - 1).end()))));
+                new Span(writes.get(0).end(), writes.getLast().end()))));
         return losses;
     }
 

@@ -33,7 +33,7 @@ record AvoidableLoss(Timeline timeline) {
         List<Attempt> series = new ArrayList<>();
         for (Attempt write : timeline.attempts(each -> each.client().equals(writer) && each.acknowledged())) {
             boolean lost = !kept.contains(write.number());
-            if (!series.isEmpty() && !(lost && mayBeFrom(series.get(series.size() - 1), write.server()))) {
+            if (!series.isEmpty() && !(lost && mayBeFrom(series.getLast(), write.server()))) {
                 avoidable.addAll(unexcused(series, write.end()));
                 series.clear();
             }

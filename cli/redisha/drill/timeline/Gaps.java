@@ -35,8 +35,8 @@ public record Gaps(Span longest, List<Span> notable, boolean resumed, double ofO
     }
 
     private static boolean isLast(List<Span> gaps, List<Attempt> attempts) {
-        Attempt last = attempts.get(attempts.size() - 1);
-        return !last.acknowledged() && gaps.get(gaps.size() - 1).to() == last.end();
+        Attempt last = attempts.getLast();
+        return !last.acknowledged() && gaps.getLast().to() == last.end();
     }
 
     private static List<Span> all(List<Attempt> attempts, double since) {
@@ -53,7 +53,7 @@ public record Gaps(Span longest, List<Span> notable, boolean resumed, double ofO
                 begin = attempt.end();
             }
         }
-        double end = attempts.get(attempts.size() - 1).end();
+        double end = attempts.getLast().end();
         if (end > since) {
             gaps.add(new Span(begin, end));
         }

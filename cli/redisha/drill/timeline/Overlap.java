@@ -90,7 +90,7 @@ public record Overlap(List<Span> spans, List<String> servers) {
         List<Span> joined = new ArrayList<>();
         for (Span span :
                 spans.stream().sorted(Comparator.comparingDouble(Span::from)).toList()) {
-            Span last = joined.isEmpty() ? null : joined.get(joined.size() - 1);
+            Span last = joined.isEmpty() ? null : joined.getLast();
             if (last == null || span.from() > last.to()) {
                 joined.add(span);
             } else {

@@ -71,7 +71,7 @@ record RunLog(Timeline timeline, Outcome outcome, List<Entry> entries) {
                 timeline.events(kind), event -> reading.apply(event.text()).text())) {
             Event first = same.get(0);
             LogMeaning meaning = reading.apply(first.text());
-            double last = same.get(same.size() - 1).at() - outcome.fault();
+            double last = same.getLast().at() - outcome.fault();
             String others = same.size() == 1
                     ? ""
                     : " (" + same.size() + " " + programs + " by " + Seconds.sinceFault(last) + ")";

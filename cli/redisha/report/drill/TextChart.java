@@ -32,10 +32,7 @@ record TextChart(RunReport run, Span time, double step) {
         for (int column = 0; column < WIDTH; column++) {
             int level = (int) Math.ceil(LEVELS.length() * acknowledged[column] / planned) - 1;
             char none = failed[column] == 0 ? ' ' : 'x';
-            line.append(
-                    acknowledged[column] == 0
-                            ? none
-                            : LEVELS.charAt(Math.max(0, Math.min(LEVELS.length() - 1, level))));
+            line.append(acknowledged[column] == 0 ? none : LEVELS.charAt(Math.clamp(level, 0, LEVELS.length() - 1)));
         }
         return line.toString();
     }
@@ -55,7 +52,7 @@ record TextChart(RunReport run, Span time, double step) {
     }
 
     private int column(double at) {
-        return (int) Math.max(0, Math.min(WIDTH, Math.round((at - time.from()) / step)));
+        return Math.clamp(Math.round((at - time.from()) / step), 0, WIDTH);
     }
 
     private String seconds() {

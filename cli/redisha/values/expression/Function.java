@@ -198,7 +198,7 @@ enum Function {
         BoundedText out = new BoundedText();
         for (String line : text.split("\n", -1)) {
             out.append(out.isEmpty() ? "" : "\n")
-                    .append(" ".repeat(Math.min(Math.max(spaces, 0), Expression.MAX_TEXT)))
+                    .append(" ".repeat(Math.clamp(spaces, 0, Expression.MAX_TEXT)))
                     .append(line);
         }
         return out.toString();

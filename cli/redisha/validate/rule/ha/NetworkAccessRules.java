@@ -278,7 +278,7 @@ final class NetworkAccessRules {
                 .filter(server -> server.follows().isEmpty())
                 .toList();
         if (masters.stream().mapToInt(Server::replicas).sum() > 1) {
-            Server last = masters.get(masters.size() - 1);
+            Server last = masters.getLast();
             findings.add(
                     last.container(),
                     "nothing tells the pods of " + last.workload().manifest().name()

@@ -320,7 +320,7 @@ final class SentinelConfRules {
                 .anyMatch(server -> !server.announceServices().isEmpty()));
         findings.add(
                 steady ? Severity.INFO : Severity.WARNING,
-                releases.get(releases.size() - 1).groupField(group),
+                releases.getLast().groupField(group),
                 group + " is the group of " + String.join(", ", ids.subList(0, Math.min(3, ids.size())))
                         + (ids.size() > 3 ? " and " + (ids.size() - 3) + " more" : ""));
     }
