@@ -24,6 +24,7 @@ import redisha.yaml.LookAlikes;
 import redisha.yaml.Tree;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -31,7 +32,8 @@ import tools.jackson.databind.node.ObjectNode;
  * takes long, so keep the object. Immutable, and safe for several threads.
  */
 public final class SchemaCheck {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON =
+            JsonMapper.builder().nodeFactory(new LargeNumbers()).build();
     private static final String DEFINITIONS = "$defs";
     private static final Map<SpecificationVersion, SchemaCheck> META_SCHEMAS = new ConcurrentHashMap<>();
 
