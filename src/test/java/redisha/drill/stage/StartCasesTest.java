@@ -69,9 +69,9 @@ class StartCasesTest {
             }
         }
         JsonNode type = schema.path("type");
-        return switch (type.path(0).asString(type.asString())) {
-            case "boolean" -> Stream.of(alone(key, String.valueOf(!usual.asBoolean())));
-            case "integer" -> Stream.of(alone(key, String.valueOf(usual.asInt() + 1)));
+        return switch (type.path(0).asString(type.asString(""))) {
+            case "boolean" -> Stream.of(alone(key, String.valueOf(!usual.asBoolean(false))));
+            case "integer" -> Stream.of(alone(key, String.valueOf(usual.asInt(0) + 1)));
             case "string" -> Stream.of(alone(key, "\"7s\""));
             case "array" -> Stream.of(alone(key, "[\"other\"]"));
             default -> Stream.empty();
