@@ -20,6 +20,7 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.core.exc.UnexpectedEndOfInputException;
 import tools.jackson.core.json.JsonFactory;
 
@@ -154,7 +155,13 @@ final class JsonObjects {
                 yield new Tree.Sequence(items, where);
             }
             case VALUE_STRING -> Tree.of(json.getString(), where);
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> Tree.of(json.getNumberValue(), where);
+            case VALUE_NUMBER_INT -> Tree.of(json.getNumberValue(), where);
+            case VALUE_NUMBER_FLOAT -> {
+                if (Double.isInfinite(json.getDoubleValue())) {
+                    throw new StreamReadException(json, "the number is too large");
+                }
+                yield Tree.of(json.getDoubleValue(), where);
+            }
             case VALUE_TRUE -> Tree.of(true, where);
             case VALUE_FALSE -> Tree.of(false, where);
             default -> Tree.of(null, where);

@@ -225,6 +225,11 @@ class ClusterFilesTest {
                         "redisha: <stdin>:2:17: not JSON (byte 18): Unexpected character ('}' (code 125)): was expecting"
                                 + " double-quote to start property name. Give what kubectl prints with '-o json'."),
                 fault(
+                        "a number that no double holds",
+                        "{\"pods\": 1e999}",
+                        "redisha: <stdin>:1:15: not JSON (byte 14): the number is too large. Give what kubectl prints"
+                                + " with '-o json'."),
+                fault(
                         "a node without allocatable",
                         "[{\"apiVersion\": \"v1\", \"kind\": \"Node\", \"metadata\": {\"name\": \"a\"}}]",
                         "<stdin>:1:2: Node/a has no status.allocatable. What a node can hold stands there; give what the"
