@@ -114,7 +114,7 @@ record GivenValuesFile(String text) implements Situation {
         }
         JsonNode present = parent.isArray() ? parent.path(Integer.parseInt(last)) : parent.path(last);
         boolean removes = edit.kind() == Remedy.Kind.REMOVE;
-        if (present.asString().strip().contains("\n") || present.isContainer() && edit.kind() == Remedy.Kind.VALUE) {
+        if (present.asString("").strip().contains("\n") || present.isContainer() && edit.kind() == Remedy.Kind.VALUE) {
             return false;
         }
         if (parent instanceof ArrayNode list) {

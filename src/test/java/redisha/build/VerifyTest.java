@@ -98,7 +98,7 @@ class VerifyTest {
         Outcome outcome = sandbox.run("verify", "servers");
 
         assertThat(outcome.exitCode()).isEqualTo(2);
-        assertThat(outcome.err()).contains("no mvn on PATH").contains("apt-get install maven");
+        assertThat(outcome.err()).contains("no mvn on PATH").contains("Install Maven 3.10");
     }
 
     @ParameterizedTest
