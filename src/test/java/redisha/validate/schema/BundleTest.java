@@ -35,7 +35,8 @@ class BundleTest {
                 assertThat(definition.get("additionalProperties").toString()).isEqualTo("false");
             }
         }
-        for (String reference : definitions.findValuesAsString("$ref")) {
+        for (JsonNode value : definitions.findValues("$ref")) {
+            String reference = value.asString("");
             // Empty is that of the schemas in a CustomResourceDefinition, which have a property of this name.
             assertThat(reference.isEmpty() || definitions.has(reference.substring("#/$defs/".length())))
                     .as(reference)
