@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redisha.command.Main;
 import redisha.redis.OpenSsl;
+import redisha.support.Await;
 import redisha.support.Checkout;
 import redisha.support.FreePorts;
 import redisha.support.GoldenRun;
@@ -247,7 +248,7 @@ class MoveClusterTest {
                 """,
                 "sh");
         CompletableFuture<String> copy =
-                CompletableFuture.supplyAsync(() -> redisha(0, "move redis" + options + values));
+                CompletableFuture.supplyAsync(() -> redisha(0, "move redis" + options + values), Await.OWN_THREAD);
         Namespace.await(
                 "the copy begins",
                 () -> copy.isDone() || app.redis("redis", "info").contains("rdb_bgsave_in_progress:1")

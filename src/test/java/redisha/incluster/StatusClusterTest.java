@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import redisha.command.Main;
+import redisha.support.Await;
 import redisha.support.GoldenRun;
 import redisha.support.Namespace;
 import tools.jackson.databind.JsonNode;
@@ -198,7 +199,8 @@ class StatusClusterTest {
             }
         });
         CompletableFuture<Integer> watch = CompletableFuture.supplyAsync(
-                () -> Main.run(InputStream.nullInputStream(), out, out, "status", "--watch", "-n", release.toString()));
+                () -> Main.run(InputStream.nullInputStream(), out, out, "status", "--watch", "-n", release.toString()),
+                Await.OWN_THREAD);
 
         Namespace.await("the master is shown", () -> frames.toString(UTF_8).contains("\n* " + master) ? "" : "nothing");
         release.kubectl("delete pod --wait=false " + master);

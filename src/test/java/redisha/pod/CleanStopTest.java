@@ -152,7 +152,7 @@ class CleanStopTest {
     }
 
     private static void stopGuardDuringScript(Members members) {
-        CompletableFuture.runAsync(() -> members.askRedis(1, "EVAL", "while true do end", "0"));
+        CompletableFuture.runAsync(() -> members.askRedis(1, "EVAL", "while true do end", "0"), Await.OWN_THREAD);
         Await.containing("BUSY", () -> members.askRedis(1, "PING"));
         members.signal("TERM", "guard", 1);
         Await.until(

@@ -53,7 +53,7 @@ class EndlessScriptTest {
 
     /** Returns when the guard has noticed that Redis is busy. */
     private static void runScript(Members members, int index, String script) {
-        CompletableFuture.runAsync(() -> members.askRedis(index, "EVAL", script, "0"));
+        CompletableFuture.runAsync(() -> members.askRedis(index, "EVAL", script, "0"), Await.OWN_THREAD);
         Await.containing("BUSY", () -> members.askRedis(index, "PING"));
         Await.until(
                 "the member is not ready",

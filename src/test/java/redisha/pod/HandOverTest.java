@@ -60,7 +60,7 @@ class HandOverTest {
                     "case $command in failover?abort) : >%s; until [ -e %s ]; do sleep 0.1; done ;; esac"
                             .formatted(chosen, behind));
 
-            CompletableFuture<Void> stop = CompletableFuture.runAsync(() -> members.stop(0));
+            CompletableFuture<Void> stop = CompletableFuture.runAsync(() -> members.stop(0), Await.OWN_THREAD);
             Await.until("the guard has chosen a successor", () -> Files.exists(chosen));
             List.of(1, 2).forEach(index -> members.askRedis(index, "CLIENT", "PAUSE", "2000", "WRITE"));
             assertThat(members.askRedis(0, "SET", "key", "last")).isEqualTo("OK");
@@ -151,7 +151,7 @@ class HandOverTest {
                     members,
                     "case $command in client?kill*) until [ -e %s ]; do sleep 0.1; done ;; esac".formatted(seen));
 
-            CompletableFuture<Void> stop = CompletableFuture.runAsync(() -> members.stop(0));
+            CompletableFuture<Void> stop = CompletableFuture.runAsync(() -> members.stop(0), Await.OWN_THREAD);
             Await.containing("connected_slaves:0", () -> members.askRedis(0, "INFO", "replication"));
 
             assertThatIOException()
@@ -192,7 +192,7 @@ class HandOverTest {
                                     surveys,
                                     members.release().redis().ports().plain() + "' -h '" + members.address(1)));
 
-            CompletableFuture<Void> stop = CompletableFuture.runAsync(() -> members.stop(0));
+            CompletableFuture<Void> stop = CompletableFuture.runAsync(() -> members.stop(0), Await.OWN_THREAD);
             Await.containing("x\nx", () -> Members.read(surveys));
             writes.awaitMore();
             assertThat(members.role(0)).isEqualTo("master");
@@ -211,7 +211,7 @@ class HandOverTest {
         try (Members members = new Members(folder, values.withSlowSentinels(), Shell.DASH);
                 Writes writes = new Writes(members)) {
             members.signal("STOP", "haproxy", 0);
-            CompletableFuture<Void> stop = CompletableFuture.runAsync(() -> members.stop(0));
+            CompletableFuture<Void> stop = CompletableFuture.runAsync(() -> members.stop(0), Await.OWN_THREAD);
             Await.until("the guard waits or has handed over", () -> members.askRedis(0, "INFO", "all")
                     .matches("(?s).*(numsub:calls=(?!1,)|role:slave).*"));
             String role = members.role(0);

@@ -117,13 +117,15 @@ class JoinTest {
             Proxy proxy = members.proxy();
             Await.seen("200 leads to the old server", () -> proxy.page("/readyz"));
             List<String> acknowledged = Collections.synchronizedList(new ArrayList<>());
-            CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
-                for (int i = 0; old.isAlive() && !members.role(0).equals("master"); i++) {
-                    if (proxy.ask("RPUSH", "written", "" + i).matches("\\d+")) {
-                        acknowledged.add("" + i);
-                    }
-                }
-            });
+            CompletableFuture<Void> writer = CompletableFuture.runAsync(
+                    () -> {
+                        for (int i = 0; old.isAlive() && !members.role(0).equals("master"); i++) {
+                            if (proxy.ask("RPUSH", "written", "" + i).matches("\\d+")) {
+                                acknowledged.add("" + i);
+                            }
+                        }
+                    },
+                    Await.OWN_THREAD);
             Await.seen("yes", () -> acknowledged.size() > 50 ? "yes" : "no");
             assertThat(old("LRANGE", "written", "0", "9").lines()).hasSize(10);
 

@@ -45,7 +45,8 @@ class MembersTest {
             assertThat(members.askSentinel(2, "SENTINEL", "CKQUORUM", "mymaster"))
                     .startsWith("OK 3");
 
-            CompletableFuture<Integer> writer = CompletableFuture.supplyAsync(() -> writeUntilRefused(members));
+            CompletableFuture<Integer> writer =
+                    CompletableFuture.supplyAsync(() -> writeUntilRefused(members), Await.OWN_THREAD);
             Await.seen("some", () -> members.askRedis(1, "GET", "counter").length() > 1 ? "some" : "none");
             members.stop(0);
 
@@ -136,7 +137,8 @@ class MembersTest {
                             .formatted(members.address(1));
             Files.writeString(members.home(0).resolve("writer.sh"), members.local(0, writer));
 
-            CompletableFuture<Members.Outcome> other = CompletableFuture.supplyAsync(() -> members.run(0, "writer.sh"));
+            CompletableFuture<Members.Outcome> other =
+                    CompletableFuture.supplyAsync(() -> members.run(0, "writer.sh"), Await.OWN_THREAD);
             assertThat(members.run(0, "writer.sh")).isEqualTo(new Members.Outcome(0, ""));
             assertThat(Await.result("the other writer has ended", other)).isEqualTo(new Members.Outcome(0, ""));
         }

@@ -105,8 +105,8 @@ class RenewalTest {
         Await.seen("200", () -> proxy.status("/readyz"));
         RedisAccess.Tls trust = new RedisAccess.Tls(first.get("ca.crt") + second.get("ca.crt"), "", "");
         AtomicBoolean writes = new AtomicBoolean(true);
-        CompletableFuture<List<String>> writer =
-                CompletableFuture.supplyAsync(() -> failedWrites(clients(trust), proxy.port(), writes));
+        CompletableFuture<List<String>> writer = CompletableFuture.supplyAsync(
+                () -> failedWrites(clients(trust), proxy.port(), writes), Await.OWN_THREAD);
 
         try {
             // The proxy has the volume of the member 0.

@@ -66,16 +66,21 @@ class StandbyPairTest {
 
     private static void switchUnderWrites(Side from, Side to, String list) throws IOException {
         AtomicBoolean writes = new AtomicBoolean(true);
-        CompletableFuture<List<String>> writer = CompletableFuture.supplyAsync(() -> {
-            List<String> acknowledged = new ArrayList<>();
-            for (int i = 0; writes.get(); i++) {
-                if ((i % 2 == 0 ? from : to).proxy().ask("RPUSH", list, "" + i).matches("\\d+")) {
-                    acknowledged.add("" + i);
-                }
-                LockSupport.parkNanos(5_000_000);
-            }
-            return acknowledged;
-        });
+        CompletableFuture<List<String>> writer = CompletableFuture.supplyAsync(
+                () -> {
+                    List<String> acknowledged = new ArrayList<>();
+                    for (int i = 0; writes.get(); i++) {
+                        if ((i % 2 == 0 ? from : to)
+                                .proxy()
+                                .ask("RPUSH", list, "" + i)
+                                .matches("\\d+")) {
+                            acknowledged.add("" + i);
+                        }
+                        LockSupport.parkNanos(5_000_000);
+                    }
+                    return acknowledged;
+                },
+                Await.OWN_THREAD);
         try {
             Await.seen("1", () -> from.proxy().ask("EXISTS", list));
             to.update("standby: {takeOver: 1}");

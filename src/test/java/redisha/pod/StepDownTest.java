@@ -34,7 +34,7 @@ class StepDownTest {
                 subscriber.send("SUBSCRIBE", "news");
                 members.askRedis(0, "CONFIG", "SET", "lua-time-limit", "100");
                 CompletableFuture<String> stall =
-                        CompletableFuture.supplyAsync(() -> members.askRedis(0, "EVAL", BUSY, "0"));
+                        CompletableFuture.supplyAsync(() -> members.askRedis(0, "EVAL", BUSY, "0"), Await.OWN_THREAD);
                 Await.seen("BUSY", () -> members.askRedis(0, "PING").split(" ")[0]);
                 beginEndlessFailover(members);
                 Await.result("the busy script has ended", stall);
@@ -70,7 +70,7 @@ class StepDownTest {
     private static CompletableFuture<String> awaitPause(Members members) {
         Await.containing("flags=b", () -> members.askRedis(0, "CLIENT", "LIST"));
         CompletableFuture<String> write =
-                CompletableFuture.supplyAsync(() -> members.askRedis(0, "SET", "key", "late"));
+                CompletableFuture.supplyAsync(() -> members.askRedis(0, "SET", "key", "late"), Await.OWN_THREAD);
         Await.containing("cmd=set ", () -> members.askRedis(0, "CLIENT", "LIST"));
         return write;
     }

@@ -42,7 +42,7 @@ class SurveyTest {
                 admin.send("CONFIG", "SET", "maxclients", "100", "requirepass", "", "lua-time-limit", "1");
             }
 
-            CompletableFuture.runAsync(() -> members.askRedis(1, "EVAL", "while true do end", "0"));
+            CompletableFuture.runAsync(() -> members.askRedis(1, "EVAL", "while true do end", "0"), Await.OWN_THREAD);
             Await.seen("BUSY", () -> members.askRedis(1, "PING").split(" ")[0]);
             assertThat(survey(members, "")).isEqualTo("busy");
             members.signal("STOP", "redis", 1);

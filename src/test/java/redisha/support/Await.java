@@ -3,6 +3,7 @@ package redisha.support;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
@@ -11,6 +12,10 @@ import java.util.function.Supplier;
 
 /** Waits for what another process or thread does. Every wait has a limit, and its failure says what it waited for. */
 public final class Await {
+    /** For work that waits. On two processors the common pool has one thread, and {@link Process#onExit} needs that too. */
+    public static final Executor OWN_THREAD =
+            work -> Thread.ofPlatform().daemon().start(work);
+
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final long STEP_MILLIS = 50;
 

@@ -202,7 +202,8 @@ class LinuxContainerTest {
         try (TestPods pods = new TestPods()) {
             ContainerRuntime.Container container = idle(pods.pod("a"));
             CompletableFuture<ContainerRuntime.CommandResult> running = CompletableFuture.supplyAsync(
-                    () -> container.exec(List.of("sh", "-c", ": >/tmp/begun; sleep 0.3; exit 5"), LIMIT));
+                    () -> container.exec(List.of("sh", "-c", ": >/tmp/begun; sleep 0.3; exit 5"), LIMIT),
+                    Await.OWN_THREAD);
             Await.seen("/tmp/begun", () -> said(container, "ls /tmp/begun"));
 
             container.signal(ContainerRuntime.Signal.STOP);

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import redisha.finding.UserError;
+import redisha.support.Await;
 
 /** Has {@link NamespaceRunner} run each test method, and fails as it failed there. */
 final class NamespaceExtension implements BeforeAllCallback, AfterAllCallback, InvocationInterceptor {
@@ -45,7 +46,8 @@ final class NamespaceExtension implements BeforeAllCallback, AfterAllCallback, I
                 .getOutputStream()
                 .write((method.getExecutable().getName() + "\n").getBytes(StandardCharsets.UTF_8));
         namespaces.process().getOutputStream().flush();
-        String answer = CompletableFuture.supplyAsync(this::answer).get(PATIENCE, TimeUnit.SECONDS);
+        String answer =
+                CompletableFuture.supplyAsync(this::answer, Await.OWN_THREAD).get(PATIENCE, TimeUnit.SECONDS);
         if (answer == null || !answer.isEmpty()) {
             throw new AssertionError(
                     answer == null

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import redisha.drill.release.DrillContainer.Action;
 import redisha.drill.release.DrillRelease;
 import redisha.redis.RedisAccess;
+import redisha.support.Await;
 
 class ProbeRequestsTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
@@ -45,7 +46,8 @@ class ProbeRequestsTest {
             """)
     void a_request_succeeds_with_a_status_from_200_to_399(String status, String fault) throws IOException {
         try (ServerSocket server = new ServerSocket(0, 1, LOOPBACK)) {
-            CompletableFuture<String> asked = CompletableFuture.supplyAsync(() -> answer(server, status));
+            CompletableFuture<String> asked =
+                    CompletableFuture.supplyAsync(() -> answer(server, status), Await.OWN_THREAD);
             Action.Http request = new Action.Http(false, "", server.getLocalPort(), "/readyz", Map.of("Host", "proxy"));
             assertThat(ProbeRequests.overNetwork(request, HERE, LIMIT).orElse(""))
                     .isEqualTo(fault);
@@ -79,7 +81,8 @@ class ProbeRequestsTest {
     @Test
     void a_request_over_tls_takes_any_certificate() throws Exception {
         try (ServerSocket server = selfSigned().getServerSocketFactory().createServerSocket(0, 1, LOOPBACK)) {
-            CompletableFuture<String> asked = CompletableFuture.supplyAsync(() -> answer(server, "HTTP/1.1 200 OK"));
+            CompletableFuture<String> asked =
+                    CompletableFuture.supplyAsync(() -> answer(server, "HTTP/1.1 200 OK"), Await.OWN_THREAD);
             Action.Http request = new Action.Http(true, "", server.getLocalPort(), "/", Map.of());
             assertThat(ProbeRequests.overNetwork(request, HERE, LIMIT)).isEmpty();
             assertThat(asked.join()).startsWith("GET / HTTP/1.1\r\n");
