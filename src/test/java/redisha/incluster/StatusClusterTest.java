@@ -88,6 +88,8 @@ class StatusClusterTest {
                         Files.readString(Path.of("bench/chart-shape/manifests.yaml"))
                                 .replace("namespace: default", "namespace: " + other)
                                 .replace("initialDelaySeconds: 30", "initialDelaySeconds: 3")
+                                // Otherwise its own script may shut a second master down in the middle of the fix.
+                                .replace("rest 60", "rest 3600")
                                 .replaceFirst("(?s)  volumeClaimTemplates:.*", "")
                                 .replaceFirst(
                                         "(?s)(.*\n      volumes:\n)",
@@ -145,7 +147,10 @@ class StatusClusterTest {
         fixes(release(), "password-line-break", "k patch secret redis-ha -p '{\"data\":{\"auth\":\"Zmlyc3QK\"}}'");
     }
 
-    /** In this order: Sentinels stay of different opinions only before the first failover. */
+    /**
+     * The guard ends these in its next round, which may come before status has looked. Then the fault is made again. In this order:
+     * Sentinels stay of different opinions only before the first failover.
+     */
     @Order(2)
     @Tag("long")
     @ParameterizedTest(name = "{0}")
@@ -153,24 +158,43 @@ class StatusClusterTest {
             delimiter = '|',
             textBlock =
                     """
-                    sentinels-disagree config-differs | sentinel $REPLICA sentinel remove mymaster; sentinel $REPLICA sentinel monitor mymaster $(address $REPLICA) 6379 2; redis $MASTER config set min-replicas-max-lag 60
-                    dead-peers                        | k run old --image=$(k get pod $MASTER -o 'jsonpath={.spec.containers[0].image}') -- sh -c "printf 'port 26379\\nsentinel monitor mymaster $(address $MASTER) 6379 2\\nsentinel auth-pass mymaster first\\n' >/tmp/s; exec redis-sentinel /tmp/s"; until case $(sentinel $REPLICA info) in *sentinels=4*) ;; *) false ;; esac; do sleep 1; done; k delete pod old --grace-period=1
-                    two-masters maxmemory             | redis $REPLICA replicaof no one; redis $MASTER config set maxmemory-policy noeviction; redis $MASTER config set maxmemory 1mb
-                    wrong-master replica-password     | redis $REPLICA replicaof $(k get pod $OTHER -o 'jsonpath={.status.podIP}') 6379; redis $OTHER config set masterauth wrong; redis $OTHER client kill type master
-                    no-master                         | redis $MASTER replicaof $(address $REPLICA) 6379
-                    announce-missing announce-empty   | k delete service redis-ha-announce-${REPLICA##*-}; k patch service redis-ha-announce-${OTHER##*-} -p '{"spec":{"selector":{"app":"other"}}}'
-                    failover                          | redis $MASTER client pause 12000
-                    no-answer                         | redis $REPLICA client pause 60000
-                    no-quorum                         | sentinel $REPLICA client pause 60000; sentinel $OTHER client pause 60000
-                    too-few-members                   | k scale statefulset redis-ha-server --replicas=1; k wait --for=delete pod/redis-ha-server-1 --timeout=2m
-                    rollout-hangs                     | k set image statefulset/redis-ha-server redis=localhost:1/none@sha256:0123456789012345678901234567890123456789012345678901234567890123
-                    pending-cordoned                  | kubectl cordon $(node $REPLICA); k delete pod $REPLICA
+                    sentinels-disagree | sentinel $REPLICA sentinel remove mymaster; sentinel $REPLICA sentinel monitor mymaster $(address $REPLICA) 6379 2
+                    wrong-master       | redis $REPLICA replicaof $(k get pod $OTHER -o 'jsonpath={.status.podIP}') 6379
+                    replica-password   | redis $OTHER config set masterauth wrong; redis $OTHER client kill type master
+                    """)
+    void states_that_the_guard_ends_are_named_while_they_last(String state, String commands) {
+        Set<String> cures = new LinkedHashSet<>();
+        Namespace.await("status names " + state, () -> {
+            breaks(release(), commands);
+            return collectCures(state, release(), cures);
+        });
+        heal(state, cures, release());
+        assertDataIsKept(release());
+    }
+
+    @Order(3)
+    @Tag("long")
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    dead-peers                      | sentinel $REPLICA publish __sentinel__:hello 127.0.0.2,26380,$(printf %040d 0),0,mymaster,$(address $MASTER),6379,0
+                    two-masters maxmemory           | redis $REPLICA replicaof no one; redis $MASTER config set maxmemory-policy noeviction; redis $MASTER config set maxmemory 1mb
+                    no-master                       | redis $MASTER replicaof $(address $REPLICA) 6379
+                    announce-missing announce-empty | k delete service redis-ha-announce-${REPLICA##*-}; k patch service redis-ha-announce-${OTHER##*-} -p '{"spec":{"selector":{"app":"other"}}}'
+                    failover                        | redis $MASTER client pause 12000
+                    no-answer                       | redis $REPLICA client pause 60000
+                    no-quorum                       | sentinel $REPLICA client pause 60000; sentinel $OTHER client pause 60000
+                    too-few-members                 | k scale statefulset redis-ha-server --replicas=1; k wait --for=delete pod/redis-ha-server-1 --timeout=2m
+                    rollout-hangs                   | k set image statefulset/redis-ha-server redis=localhost:1/none@sha256:0123456789012345678901234567890123456789012345678901234567890123
+                    pending-cordoned                | kubectl cordon $(node $REPLICA); k delete pod $REPLICA
                     """)
     void states_are_named_and_their_cures_end_them(String states, String commands) {
         fixes(release(), states, commands);
     }
 
-    @Order(4)
+    @Order(5)
     @Tag("long")
     @ParameterizedTest
     @CsvSource({"memory", "chart"})
@@ -183,7 +207,7 @@ class StatusClusterTest {
     }
 
     /** Where there is no terminal, it prints each change. */
-    @Order(3)
+    @Order(4)
     @Tag("long")
     @Test
     void the_watch_shows_who_takes_over() {
@@ -219,7 +243,7 @@ class StatusClusterTest {
     }
 
     /** {@code NODE_POWER} is a command that cuts and restores the power of a node: {@code $NODE_POWER crash node-1}. */
-    @Order(5)
+    @Order(6)
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("power")
     @Tag("long")
@@ -247,6 +271,10 @@ class StatusClusterTest {
     private static void fixes(Namespace namespace, String states, String commands) {
         breaks(namespace, commands);
         heal(states, cures(states, namespace), namespace);
+        assertDataIsKept(namespace);
+    }
+
+    private static void assertDataIsKept(Namespace namespace) {
         shell("N=" + namespace + "\n" + WORDS + "redis "
                 + awaitHealthy(namespace).path("master").asString() + " del kept | grep -x 1");
     }
@@ -265,18 +293,21 @@ class StatusClusterTest {
     private static Set<String> cures(String states, Namespace namespace) {
         Set<String> cures = new LinkedHashSet<>();
         for (String state : states.split(" ")) {
-            Namespace.await("status names " + state, () -> {
-                JsonNode now = status(namespace);
-                for (JsonNode each : now.path("states")) {
-                    if (each.path("id").asString().equals(state)) {
-                        each.path("cures").forEach(cure -> cures.add(cure.asString()));
-                        return "";
-                    }
-                }
-                return summary(now);
-            });
+            Namespace.await("status names " + state, () -> collectCures(state, namespace, cures));
         }
         return cures;
+    }
+
+    /** Empty if status names the state, otherwise what it says. */
+    private static String collectCures(String state, Namespace namespace, Set<String> cures) {
+        JsonNode now = status(namespace);
+        for (JsonNode each : now.path("states")) {
+            if (each.path("id").asString().equals(state)) {
+                each.path("cures").forEach(cure -> cures.add(cure.asString()));
+                return "";
+            }
+        }
+        return summary(now);
     }
 
     private static void heal(String states, Set<String> cures, Namespace... namespaces) {
