@@ -20,7 +20,6 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.core.exc.StreamConstraintsException;
-import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.core.exc.UnexpectedEndOfInputException;
 import tools.jackson.core.json.JsonFactory;
 
@@ -158,7 +157,7 @@ final class JsonObjects {
             case VALUE_NUMBER_INT -> Tree.of(json.getNumberValue(), where);
             case VALUE_NUMBER_FLOAT -> {
                 if (Double.isInfinite(json.getDoubleValue())) {
-                    throw new StreamReadException(json, "the number is too large");
+                    throw notJson(source, json.currentLocation(), ": the number is too large");
                 }
                 yield Tree.of(json.getDoubleValue(), where);
             }
@@ -183,13 +182,18 @@ final class JsonObjects {
                     "Give what kubectl prints with '-o json'.");
         }
         TokenStreamLocation place = e.getLocation();
-        String offset = " (byte " + place.getByteOffset() + ")";
-        return e instanceof UnexpectedEndOfInputException
-                ? new UserError(
-                        where(source, place) + ": the JSON ends in the middle" + offset,
-                        "It was cut off, or kubectl failed while it wrote; make it anew.")
-                : new UserError(
-                        where(source, place) + ": not JSON" + offset + ": " + e.getOriginalMessage(),
-                        "Give what kubectl prints with '-o json'.");
+        if (e instanceof UnexpectedEndOfInputException) {
+            return new UserError(
+                    where(source, place) + ": the JSON ends in the middle (byte " + place.getByteOffset() + ")",
+                    "It was cut off, or kubectl failed while it wrote; make it anew.");
+        }
+        // The parser's own message quotes the input, which can have passwords.
+        return notJson(source, place, "");
+    }
+
+    private static UserError notJson(String source, TokenStreamLocation place, String reason) {
+        return new UserError(
+                where(source, place) + ": not JSON (byte " + place.getByteOffset() + ")" + reason,
+                "Give what kubectl prints with '-o json'.");
     }
 }

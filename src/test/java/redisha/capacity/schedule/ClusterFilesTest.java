@@ -222,8 +222,11 @@ class ClusterFilesTest {
                 fault(
                         "JSON with a comma too many",
                         "{\n \"kind\": \"List\",}",
-                        "redisha: <stdin>:2:17: not JSON (byte 18): Unexpected character ('}' (code 125)): was expecting"
-                                + " double-quote to start property name. Give what kubectl prints with '-o json'."),
+                        "redisha: <stdin>:2:17: not JSON (byte 18). Give what kubectl prints with '-o json'."),
+                fault(
+                        "a password without its quotes",
+                        "{\"value\": swordfish}",
+                        "redisha: <stdin>:1:11: not JSON (byte 10). Give what kubectl prints with '-o json'."),
                 fault(
                         "a number that no double holds",
                         "{\"pods\": 1e999}",
