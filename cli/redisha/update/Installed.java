@@ -1,7 +1,9 @@
 package redisha.update;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import redisha.check.Change;
@@ -70,7 +72,7 @@ public record Installed(String source, Manifests manifests) {
         return new Change(
                 false,
                 "",
-                (Map<?, ?>) before.tree().plain(),
+                forTemplates(before),
                 wanted.filesIn(manifests),
                 variablesOfServers(before),
                 KeptFields.changed(before, after),
@@ -98,13 +100,35 @@ public record Installed(String source, Manifests manifests) {
                                 "Service",
                                 before.namespace(),
                                 wanted.release().names().haproxy())
-                        .<Map<?, ?>>map(service -> service.at("spec").plain() instanceof Map<?, ?> spec ? spec : null)
+                        .<Map<?, ?>>map(
+                                service -> forTemplates(service).get("spec") instanceof Map<?, ?> spec ? spec : null)
                         .orElse(Map.of()),
                 Stream.of("auth", "redis.config.maxmemory-policy")
                         .filter(key -> wanted.values().place(key).isPresent()
                                 && !wanted.values().merged().isLeftEmpty(key))
                         .toList(),
                 false);
+    }
+
+    /** An object without the empty items of its lists, whose fields a template cannot ask for. */
+    static Map<?, ?> forTemplates(Manifest object) {
+        return (Map<?, ?>) withoutEmptyItems(object.tree().plain());
+    }
+
+    private static Object withoutEmptyItems(Object plain) {
+        return switch (plain) {
+            case List<?> list ->
+                list.stream()
+                        .filter(Objects::nonNull)
+                        .map(Installed::withoutEmptyItems)
+                        .toList();
+            case Map<?, ?> map -> {
+                Map<Object, Object> copy = new LinkedHashMap<>(map);
+                copy.replaceAll((_, value) -> withoutEmptyItems(value));
+                yield copy;
+            }
+            case null, default -> plain;
+        };
     }
 
     private String pod(Manifest set, int index) {

@@ -98,7 +98,8 @@ public record KeptValues(Installed installed, Function<GivenValues, Wanted> rend
                 wanted.members().name(),
                 set.filter(KeptValues::isOfAnotherChart).isPresent(),
                 set.map(Installed::variablesOfServers).orElse(List.of()),
-                set.map(each -> JsonWriter.compact(each.tree().plain())).orElse(""),
+                set.map(each -> JsonWriter.compact(Installed.forTemplates(each)))
+                        .orElse(""),
                 proxies.isPresent() || service.isPresent(),
                 proxies.map(KeptValues::keptApartBy).orElse(List.of()));
     }
