@@ -109,12 +109,12 @@ public final class SchemaSearch {
         if (!Files.exists(path)) {
             throw error(given, "there is no such file or folder", "Correct the path.");
         }
-        if (isYaml(path)) {
-            Map<String, Tree.Mapping> schemas = SchemaFile.definitions(path);
-            if (schemas.isEmpty()) {
-                throw error(given, "it holds no CustomResourceDefinition with a schema", "Name the file that does.");
-            }
+        Map<String, Tree.Mapping> schemas = SchemaFile.definitions(path);
+        if (!schemas.isEmpty()) {
             return definitions(schemas);
+        }
+        if (isYaml(path)) {
+            throw error(given, "it holds no CustomResourceDefinition with a schema", "Name the file that does.");
         }
         if (!path.getFileName().toString().matches("[^_-]+[_-].+\\.json")) {
             throw error(

@@ -107,6 +107,21 @@ class SchemaSearchTest {
         assertThat(problems(QUEUE, ".")).containsExactly("unknown key");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"queues.json", "crd-queues.json", "queue_v1beta1.json"})
+    void a_definition_may_be_json_under_any_name(String file) throws IOException {
+        write(
+                file,
+                """
+                {"kind": "CustomResourceDefinition",
+                 "spec": {"group": "queue.example.org", "names": {"kind": "Queue"}, "versions": [
+                   {"name": "v1beta1",
+                    "schema": {"openAPIV3Schema": {"type": "object", "properties": {"size": {"type": "string"}}}}}]}}
+                """);
+
+        assertThat(problems(QUEUE, file)).containsExactly("unknown key");
+    }
+
     @Test
     void a_kind_that_could_lead_elsewhere_has_no_schema() throws IOException {
         write("x/cache_v1.json", sizeOfType("string"));
