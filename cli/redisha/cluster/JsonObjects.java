@@ -184,7 +184,7 @@ final class JsonObjects {
         TokenStreamLocation place = e.getLocation();
         if (e instanceof UnexpectedEndOfInputException) {
             return new UserError(
-                    where(source, place) + ": the JSON ends in the middle (byte " + place.getByteOffset() + ")",
+                    where(source, place) + ": the JSON ends in the middle" + offset(place),
                     "It was cut off, or kubectl failed while it wrote; make it anew.");
         }
         // The parser's own message quotes the input, which can have passwords.
@@ -193,7 +193,12 @@ final class JsonObjects {
 
     private static UserError notJson(String source, TokenStreamLocation place, String reason) {
         return new UserError(
-                where(source, place) + ": not JSON (byte " + place.getByteOffset() + ")" + reason,
+                where(source, place) + ": not JSON" + offset(place) + reason,
                 "Give what kubectl prints with '-o json'.");
+    }
+
+    /** The parser counts bytes only in UTF-8. */
+    private static String offset(TokenStreamLocation place) {
+        return place.getByteOffset() < 0 ? "" : " (byte " + place.getByteOffset() + ")";
     }
 }

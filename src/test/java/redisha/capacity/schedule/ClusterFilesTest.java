@@ -227,6 +227,10 @@ class ClusterFilesTest {
                         "a password without its quotes",
                         "{\"value\": swordfish}",
                         "redisha: <stdin>:1:11: not JSON (byte 10). Give what kubectl prints with '-o json'."),
+                arguments(
+                        "broken JSON as PowerShell saves it",
+                        "\uFEFF{\"kind\": \"List\",}".getBytes(UTF_16LE),
+                        "redisha: <stdin>:1:17: not JSON. Give what kubectl prints with '-o json'."),
                 fault(
                         "a number that no double holds",
                         "{\"pods\": 1e999}",
