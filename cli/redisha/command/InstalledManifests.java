@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import redisha.finding.UserError;
+import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
 import redisha.model.Target;
 import redisha.repository.ManifestFiles;
@@ -51,7 +52,9 @@ final class InstalledManifests {
         if (used() && paths.stream().allMatch(ValuesOptions::hasValues)) {
             values = Optional.of(options.onlyFiles(paths).given(in));
         } else if (used()) {
-            manifests = Optional.of(new Manifests(ManifestFiles.read(paths, in).complete()));
+            manifests = Optional.of(new Manifests(ManifestFiles.read(paths, in).complete().stream()
+                    .map(Manifest::withoutEmptyItems)
+                    .toList()));
         }
         return manifests;
     }

@@ -1,5 +1,7 @@
 package redisha.manifest;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Objects;
 import redisha.yaml.Tree;
 
@@ -39,6 +41,29 @@ public final class Manifest {
     /** The whole object. */
     public Tree.Mapping tree() {
         return tree;
+    }
+
+    /** The same object without the items of its lists that are null, such as a dash with nothing after it. */
+    public Manifest withoutEmptyItems() {
+        return new Manifest(source, (Tree.Mapping) dropEmptyItems(tree));
+    }
+
+    private static Tree dropEmptyItems(Tree tree) {
+        return switch (tree) {
+            case Tree.Scalar scalar -> scalar;
+            case Tree.Sequence list ->
+                new Tree.Sequence(
+                        list.items().stream()
+                                .filter(item -> !(item instanceof Tree.Scalar scalar && scalar.value() == null))
+                                .map(Manifest::dropEmptyItems)
+                                .toList(),
+                        list.where());
+            case Tree.Mapping map -> {
+                Map<String, Tree.Entry> entries = new LinkedHashMap<>(map.entries());
+                entries.replaceAll((key, entry) -> new Tree.Entry(key, entry.where(), dropEmptyItems(entry.value())));
+                yield new Tree.Mapping(entries, map.where());
+            }
+        };
     }
 
     public String apiVersion() {

@@ -1,18 +1,20 @@
 package redisha.update;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import redisha.check.Change;
+import redisha.finding.Position;
+import redisha.finding.UserError;
 import redisha.live.LivePod;
 import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
 import redisha.manifest.PodTemplate;
 import redisha.manifest.Selector;
 import redisha.model.Password;
+import redisha.render.Templates;
+import redisha.validate.Validation;
 
 /**
  * The objects that are installed, and how a release differs from them.
@@ -60,6 +62,25 @@ public record Installed(String source, Manifests manifests) {
         return variablesOfServers(set).stream().anyMatch(name -> name.matches("AUTH(_FILE)?"));
     }
 
+    /**
+     * Runs a template that reads the installed members. A wrong type is refused only if the template cannot do without that
+     * value, since the update may be the one that corrects it.
+     */
+    List<List<?>> rows(String template, Map<String, Object> model, Wanted wanted) {
+        try {
+            return Templates.rows(template, model);
+        } catch (IllegalStateException failure) {
+            Position where = members(wanted)
+                    .flatMap(set -> Validation.wrongType(
+                            set, wanted.target().kubeVersion().minor()))
+                    .orElseThrow(() -> failure);
+            throw new UserError(
+                    where,
+                    "this value has the wrong type, so Kubernetes cannot have installed the StatefulSet as it stands here",
+                    "Correct it, or give --from the objects that kubectl prints.");
+        }
+    }
+
     Change change(Wanted wanted) {
         if (members(wanted).isEmpty()) {
             String replaced = anyMembers(wanted).map(Manifest::name).orElse("");
@@ -72,7 +93,7 @@ public record Installed(String source, Manifests manifests) {
         return new Change(
                 false,
                 "",
-                forTemplates(before),
+                (Map<?, ?>) before.tree().plain(),
                 wanted.filesIn(manifests),
                 variablesOfServers(before),
                 KeptFields.changed(before, after),
@@ -100,35 +121,13 @@ public record Installed(String source, Manifests manifests) {
                                 "Service",
                                 before.namespace(),
                                 wanted.release().names().haproxy())
-                        .<Map<?, ?>>map(
-                                service -> forTemplates(service).get("spec") instanceof Map<?, ?> spec ? spec : null)
+                        .<Map<?, ?>>map(service -> service.at("spec").plain() instanceof Map<?, ?> spec ? spec : null)
                         .orElse(Map.of()),
                 Stream.of("auth", "redis.config.maxmemory-policy")
                         .filter(key -> wanted.values().place(key).isPresent()
                                 && !wanted.values().merged().isLeftEmpty(key))
                         .toList(),
                 false);
-    }
-
-    /** An object without the empty items of its lists, whose fields a template cannot ask for. */
-    static Map<?, ?> forTemplates(Manifest object) {
-        return (Map<?, ?>) withoutEmptyItems(object.tree().plain());
-    }
-
-    private static Object withoutEmptyItems(Object plain) {
-        return switch (plain) {
-            case List<?> list ->
-                list.stream()
-                        .filter(Objects::nonNull)
-                        .map(Installed::withoutEmptyItems)
-                        .toList();
-            case Map<?, ?> map -> {
-                Map<Object, Object> copy = new LinkedHashMap<>(map);
-                copy.replaceAll((_, value) -> withoutEmptyItems(value));
-                yield copy;
-            }
-            case null, default -> plain;
-        };
     }
 
     private String pod(Manifest set, int index) {

@@ -11,7 +11,6 @@ import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.Selector;
 import redisha.model.Target;
-import redisha.render.Templates;
 import redisha.values.GivenValues;
 import redisha.values.SetOption;
 import redisha.values.VitalKeys;
@@ -77,7 +76,7 @@ public record KeptValues(Installed installed, Function<GivenValues, Wanted> rend
                 found,
                 "keepStage",
                 stage);
-        for (List<?> kept : Templates.rows("update/keep", model)) {
+        for (List<?> kept : installed.rows("update/keep", model, wanted)) {
             if (given.place((String) kept.get(0)).isEmpty()) {
                 notes.accept((String) kept.get(2));
                 return Optional.of(given.with(SetOption.TYPED, kept.get(0) + "=" + kept.get(1)));
@@ -98,8 +97,7 @@ public record KeptValues(Installed installed, Function<GivenValues, Wanted> rend
                 wanted.members().name(),
                 set.filter(KeptValues::isOfAnotherChart).isPresent(),
                 set.map(Installed::variablesOfServers).orElse(List.of()),
-                set.map(each -> JsonWriter.compact(Installed.forTemplates(each)))
-                        .orElse(""),
+                set.map(each -> JsonWriter.compact(each.tree().plain())).orElse(""),
                 proxies.isPresent() || service.isPresent(),
                 proxies.map(KeptValues::keptApartBy).orElse(List.of()));
     }

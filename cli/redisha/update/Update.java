@@ -12,7 +12,6 @@ import redisha.manifest.Manifest;
 import redisha.model.Password;
 import redisha.model.Release;
 import redisha.move.AdoptedSettings;
-import redisha.render.Templates;
 import redisha.validate.Validation;
 
 /**
@@ -99,7 +98,7 @@ public record Update(Installed installed, Wanted wanted, Consumer<String> notes)
                 "release", wanted.release().derived(),
                 "files", Map.of("main", wanted.filesIn(wanted.manifests())),
                 "change", installed.change(wanted));
-        return Templates.rows("checks/update", model).stream()
+        return installed.rows("checks/update", model, wanted).stream()
                 .map(each -> each.toArray(new String[0]))
                 .map(texts -> new Refusal(texts[0], texts[1], texts[2], texts[3]))
                 .toList();

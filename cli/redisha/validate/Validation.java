@@ -145,6 +145,14 @@ public final class Validation {
         return Findings.of(new Input(wanted, Optional.of(installed), minor), HaRules.OF_UPDATES);
     }
 
+    /** The place of the first value in an object that has another type than Kubernetes takes there. */
+    public static Optional<Position> wrongType(Manifest object, int minor) {
+        return KubernetesSchemas.of(minor).check(object).stream()
+                .filter(finding -> finding.rule().equals("schema/type"))
+                .map(Finding::where)
+                .findFirst();
+    }
+
     /**
      * Reads the files of the input, or standard input.
      *
