@@ -6,10 +6,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import redisha.finding.Finding;
 import redisha.finding.UserError;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
+import redisha.manifest.ObjectList;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
 import tools.jackson.databind.JsonNode;
@@ -18,27 +20,42 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Schemas in files of the user, which may be broken: a JSON schema, or CustomResourceDefinitions. */
 final class SchemaFile {
+    private static final String DEFINITION = "CustomResourceDefinition";
     private static final List<String> KEYS_OF_EVERY_OBJECT = List.of("apiVersion", "kind", "metadata");
 
-    /** @throws UserError when the file has no schema, or a broken one, with the place */
-    static SchemaCheck read(Path file) {
+    /**
+     * The schema of a file whose name says that it is for this {@code group/version Kind}.
+     *
+     * @throws UserError when the file has no schema, or a broken one, with the place
+     */
+    static SchemaCheck read(Path file, String kind) {
         List<Tree> documents = YamlReader.read(file);
         if (documents.size() != 1 || !(documents.get(0) instanceof Tree.Mapping schema)) {
             throw new UserError(
                     file + ": this is no JSON schema", "A schema is one map, such as {\"type\": \"object\"}.");
         }
-        return check(schema, SchemaCheck.json(schema));
+        Manifest object = new Manifest(file.toString(), schema);
+        if (!object.kind().equals(DEFINITION) && !ObjectList.is(schema)) {
+            return check(schema, SchemaCheck.json(schema));
+        }
+        Tree.Mapping defined = definitions(file).get(kind);
+        if (defined == null) {
+            throw new UserError(
+                    file + ": it has no schema for " + kind,
+                    "A CustomResourceDefinition needs that version in spec.versions, with schema.openAPIV3Schema.");
+        }
+        return ofDefinition(defined);
     }
 
     /** The schemas of the CustomResourceDefinitions in a file, by {@code group/version Kind}. */
     static Map<String, Tree.Mapping> definitions(Path file) {
         Map<String, Tree.Mapping> schemas = new LinkedHashMap<>();
-        for (Tree document : YamlReader.read(file)) {
-            if (document instanceof Tree.Mapping map) {
+        for (Tree object : objects(file)) {
+            if (object instanceof Tree.Mapping map) {
                 Manifest definition = new Manifest(file.toString(), map);
                 Field spec = definition.at("spec");
                 for (Field version : spec.at("versions").items()) {
-                    if (definition.kind().equals("CustomResourceDefinition")
+                    if (definition.kind().equals(DEFINITION)
                             && version.at("schema", "openAPIV3Schema").tree() instanceof Tree.Mapping schema) {
                         String apiVersion = spec.at("group").textOrEmpty() + "/"
                                 + version.at("name").textOrEmpty();
@@ -48,6 +65,14 @@ final class SchemaFile {
             }
         }
         return schemas;
+    }
+
+    private static List<Tree> objects(Path file) {
+        return YamlReader.read(file).stream()
+                .flatMap(document -> document instanceof Tree.Mapping map && ObjectList.is(map)
+                        ? ObjectList.items(map).stream()
+                        : Stream.of(document))
+                .toList();
     }
 
     /**

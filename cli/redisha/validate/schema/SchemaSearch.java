@@ -65,7 +65,7 @@ public final class SchemaSearch {
      * @throws UserError when the schema of its kind is broken
      */
     public List<Finding> check(Manifest manifest, InputDefinitions definitions) {
-        return found.computeIfAbsent(manifest.apiVersion() + " " + manifest.kind(), kind -> find(manifest))
+        return found.computeIfAbsent(kindOf(manifest), kind -> find(manifest))
                 .map(check -> check.check(manifest.tree()))
                 .or(() -> definitions.check(manifest))
                 .orElseGet(() -> bundled.check(manifest).stream()
@@ -146,8 +146,8 @@ public final class SchemaSearch {
     }
 
     private static Location definitions(Map<String, Tree.Mapping> schemas) {
-        return (manifest, minor) -> Optional.ofNullable(schemas.get(manifest.apiVersion() + " " + manifest.kind()))
-                .map(SchemaFile::ofDefinition);
+        return (manifest, minor) ->
+                Optional.ofNullable(schemas.get(kindOf(manifest))).map(SchemaFile::ofDefinition);
     }
 
     private static Location files(List<PathTemplate> templates, Predicate<Path> wanted) {
@@ -156,7 +156,11 @@ public final class SchemaSearch {
                 .filter(wanted)
                 .filter(Files::isRegularFile)
                 .findFirst()
-                .map(SchemaFile::read);
+                .map(file -> SchemaFile.read(file, kindOf(manifest)));
+    }
+
+    private static String kindOf(Manifest manifest) {
+        return manifest.apiVersion() + " " + manifest.kind();
     }
 
     private static List<PathTemplate> layouts(String folder) {

@@ -22,6 +22,13 @@ import redisha.manifest.Manifest;
 class SchemaSearchTest {
     private static final Manifest QUEUE = Objects.one("{apiVersion: queue.example.org/v1beta1, kind: Queue, sise: 1}");
     private static final Manifest SECRET = Objects.one("{apiVersion: v1, kind: Secret, sise: 1}");
+    private static final String DEFINITION =
+            """
+            {"kind": "CustomResourceDefinition",
+             "spec": {"group": "queue.example.org", "names": {"kind": "Queue"}, "versions": [
+               {"name": "v1beta1",
+                "schema": {"openAPIV3Schema": {"type": "object", "properties": {"size": {"type": "string"}}}}}]}}
+            """;
 
     @TempDir
     private Path folder;
@@ -107,19 +114,32 @@ class SchemaSearchTest {
         assertThat(problems(QUEUE, ".")).containsExactly("unknown key");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"queues.json", "crd-queues.json", "queue_v1beta1.json"})
-    void a_definition_may_be_json_under_any_name(String file) throws IOException {
-        write(
-                file,
-                """
-                {"kind": "CustomResourceDefinition",
-                 "spec": {"group": "queue.example.org", "names": {"kind": "Queue"}, "versions": [
-                   {"name": "v1beta1",
-                    "schema": {"openAPIV3Schema": {"type": "object", "properties": {"size": {"type": "string"}}}}}]}}
-                """);
+    @ParameterizedTest(name = "{0} as {1}")
+    @CsvSource({
+        "queues.json, queues.json",
+        "crd-queues.json, crd-queues.json",
+        "queue_v1beta1.json, queue_v1beta1.json",
+        "queue_v1beta1.json, .",
+        "queue_v1beta1.json, {{.ResourceKind}}_{{.ResourceAPIVersion}}.json",
+        "queues.yaml, ."
+    })
+    void a_definition_may_be_json_and_in_a_list(String file, String location) throws IOException {
+        write(file, DEFINITION);
+        assertThat(problems(QUEUE, location)).containsExactly("unknown key");
 
-        assertThat(problems(QUEUE, file)).containsExactly("unknown key");
+        write(file, "{\"kind\": \"List\", \"items\": [" + DEFINITION + "]}");
+        assertThat(problems(QUEUE, location)).containsExactly("unknown key");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"queue_v1beta1.json", "."})
+    void a_definition_without_its_schema_is_not_taken_for_a_schema_that_allows_everything(String location)
+            throws IOException {
+        write("queue_v1beta1.json", DEFINITION.replace("openAPIV3Schema", "openApiV3Schema"));
+
+        assertThatThrownBy(() -> problems(QUEUE, location))
+                .isInstanceOf(UserError.class)
+                .hasMessageEndingWith("queue_v1beta1.json: it has no schema for queue.example.org/v1beta1 Queue");
     }
 
     @Test
