@@ -49,6 +49,12 @@ class StatusClusterTest {
             announce() { echo "${1%-server-*}-announce-${1##*-}"; }
             address() { k get service "$(announce "$1")" -o 'jsonpath={.spec.clusterIP}'; }
             node() { k get pod "$1" -o 'jsonpath={.spec.nodeName}'; }
+            # The guard restarts a Sentinel that has no group, and may do so before the second command.
+            name_itself() {
+                own=$(address "$1")
+                sentinel "$1" sentinel remove mymaster
+                sentinel "$1" sentinel monitor mymaster "$own" 6379 2 || true
+            }
             """;
 
     private static final String IN_MEMORY = "emptyDir: {medium: Memory, sizeLimit: 64Mi}";
@@ -158,7 +164,7 @@ class StatusClusterTest {
             delimiter = '|',
             textBlock =
                     """
-                    sentinels-disagree | sentinel $REPLICA sentinel remove mymaster; sentinel $REPLICA sentinel monitor mymaster $(address $REPLICA) 6379 2
+                    sentinels-disagree | name_itself $REPLICA
                     wrong-master       | redis $REPLICA replicaof $(k get pod $OTHER -o 'jsonpath={.status.podIP}') 6379
                     replica-password   | redis $OTHER config set masterauth wrong; redis $OTHER client kill type master
                     """)
