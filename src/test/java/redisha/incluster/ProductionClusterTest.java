@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -73,14 +74,14 @@ class ProductionClusterTest {
     private static final String PROXY = "redis-ha-haproxy";
     private static final String LOGIN = "--tls --cacert /tmp/ca.crt --no-auth-warning --pass ";
 
+    /** The manifests of what the tests have created outside of their namespaces. */
+    private static final List<String> CREATED = new ArrayList<>();
+
     private final DataRelease release = DataRelease.prepare();
     private final Namespace namespace = release.namespace();
     private final Namespace application = Namespace.create();
     private final Namespace stranger = Namespace.create();
     private final String helm = ClusterTest.helms().get(0);
-
-    /** The manifests of what this test has created outside of its namespaces. */
-    private final List<String> created = new ArrayList<>();
 
     @TempDir
     Path folder;
@@ -90,7 +91,12 @@ class ProductionClusterTest {
     @AfterEach
     void delete() {
         List.of(namespace, application, stranger).forEach(Namespace::close);
-        created.forEach(manifest -> Namespace.run(manifest, "kubectl delete --wait=false --ignore-not-found -f -"));
+    }
+
+    /** After the last test, since another would take a namespace that is still ending for one that exists. */
+    @AfterAll
+    static void deleteWhatTheTestsShare() {
+        CREATED.forEach(manifest -> Namespace.run(manifest, "kubectl delete --wait=false --ignore-not-found -f -"));
     }
 
     @Test
@@ -155,7 +161,7 @@ class ProductionClusterTest {
     private void createIfMissing(String manifest) {
         if (Namespace.run(manifest, "kubectl get --ignore-not-found -f -").isBlank()) {
             Namespace.run(manifest, "kubectl create -f -");
-            created.add(manifest);
+            CREATED.add(manifest);
         }
     }
 
