@@ -20,7 +20,7 @@
 # ready         the readiness probe passes, so an update takes the next member
 # promotable    no: its replica-priority is 0. For each "yes", a member of ro_replicas has "no", and one that has rejected
 #               a command has "last": any other replica goes first.
-# stale-reads   no: a replica without a link answers MASTERDOWN. yes: as redis.conf says.
+# stale-reads   no: a replica without a link answers MASTERDOWN. yes: as redis.conf says. The first member of a move has "yes".
 # writable      whether it takes writes if it is or becomes a master. no: they are refused. paused: they wait.
 #               yes: as redis.conf says, but for the pauses of a hand-over, an election and a restore.
 # dump          whether Redis saves one at its end. With a dash, it does if it has a rule to save.
@@ -76,11 +76,16 @@ function wanted(    i, cell) {
         if (cell["phase"] != own_phase() || !fits(cell["role"], own_role()) || !fits(cell["disk"], own_disk())) continue
         if (cell["promotable"] == "yes" && self["read_only"] == "yes") cell["promotable"] = "no"
         if (cell["promotable"] == "yes" && self["diverged"] == "yes") cell["promotable"] = "last"
+        if (is_copied_by_others()) cell["stale-reads"] = "yes"
         return "writable=" cell["writable"] " promotable=" cell["promotable"] " stale-reads=" cell["stale-reads"] \
             " dump=" cell["dump"] " started=" cell["started"] " ready=" cell["ready"]
     }
     fail("the unknown phase '" self["phase"] "'")
 }
+
+# [5] In a move the others copy the first member. A replica with a password takes MASTERDOWN for a master without PSYNC, and tries
+# SYNC without a pause. A link that begins so has no offset of the stream, and the release could never take over.
+function is_copied_by_others() { return self["phase"] == "joining" && self["index"] == "0" }
 
 function fits(text, word) {
     return text == "any" || text == word || (text == "behind" && word ~ /^(first|skipped|off|scheduled|failing)$/)

@@ -8,6 +8,7 @@
 #         starts= gated= unchecked=             unchecked: the guard that wrote the record did not look for rejected commands
 #         ctime= repl-id= repl-offset=
 #   own phase= policy= unsynced= read_only=     what only this member knows (decide.sh); it stands before the survey.
+#     index=                                    its number
 #     diverged= holds=                          see state/mark.sh
 #     appends= temporary= recorded=             see disk.awk
 #   record, sample                              see record.awk

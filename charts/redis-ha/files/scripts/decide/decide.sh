@@ -62,7 +62,7 @@ note_troubles() {
 
 
 wanted_state() {
-    local facts="phase=$1 policy=$POD_MANAGEMENT ${3-}"
+    local facts="phase=$1 index=$INDEX policy=$POD_MANAGEMENT ${3-}"
     if is_read_only; then facts="$facts read_only=yes"; fi
     if [ -e /data/conf/unsynced ]; then facts="$facts unsynced=yes"; fi
     if is_diverged; then facts="$facts diverged=yes $(first_line "$COMPARED")"; fi

@@ -76,11 +76,16 @@ function wanted(    i, cell) {
         if (cell["phase"] != own_phase() || !fits(cell["role"], own_role()) || !fits(cell["disk"], own_disk())) continue
         if (cell["promotable"] == "yes" && self["read_only"] == "yes") cell["promotable"] = "no"
         if (cell["promotable"] == "yes" && self["diverged"] == "yes") cell["promotable"] = "last"
+        if (is_copied_by_others()) cell["stale-reads"] = "yes"
         return "writable=" cell["writable"] " promotable=" cell["promotable"] " stale-reads=" cell["stale-reads"] \
             " dump=" cell["dump"] " started=" cell["started"] " ready=" cell["ready"]
     }
     fail("the unknown phase '" self["phase"] "'")
 }
+
+
+
+function is_copied_by_others() { return self["phase"] == "joining" && self["index"] == "0" }
 
 function fits(text, word) {
     return text == "any" || text == word || (text == "behind" && word ~ /^(first|skipped|off|scheduled|failing)$/)

@@ -153,6 +153,30 @@ class JoinTest {
         }
     }
 
+    /** A link that begins with SYNC has no offset of the stream, so the switch would wait for that member for ever. */
+    @Test
+    void members_with_a_password_wait_for_the_copy_of_the_first_one_without_falling_back_to_sync() throws IOException {
+        assertThat(old("CONFIG", "SET", "repl-diskless-sync-delay", "3600", "requirepass", "secret"))
+                .isEqualTo("OK");
+        values.with("join: {host: " + HOST + ", port: " + port + "}");
+        try (Members members = new Members(folder, values, Shell.BUSYBOX, "secret", null)) {
+            members.start(0, 1, 2);
+
+            for (int follower : List.of(1, 2)) {
+                members.awaitSaid("redis", follower, " to PSYNC ");
+                assertThat(members.askRedis(follower, "GET", "first")).startsWith("MASTERDOWN");
+            }
+            Wire.ask(HOST, port, "secret", "CONFIG", "SET", "repl-diskless-sync-delay", "0");
+            members.awaitReady(0, 1, 2);
+
+            assertThat(members.askRedis(0, "INFO", "commandstats")).doesNotContain("cmdstat_sync:");
+            Files.createFile(members.data(0).resolve("conf/switch"));
+            awaitEndOfSwitch(members);
+            assertThat(members.role(0)).isEqualTo("master");
+            assertThat(members.askRedis(2, "GET", "first")).isEqualTo("1");
+        }
+    }
+
     @Test
     @Tag("long")
     void it_takes_over_when_a_member_starts_without_join_in_the_values() throws IOException {
