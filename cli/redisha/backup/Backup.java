@@ -45,7 +45,7 @@ public record Backup(NamespaceClient client, LiveRelease release, Dialog dialog,
 
     /** @param member whose data it is; empty for a replica that is in sync, or else the master */
     public void to(Path file, String member) {
-        Member source = member.isEmpty() ? anyInSync() : ask(Members.named(release, member));
+        Member source = member.isEmpty() ? anyInSync() : named(member);
         try {
             Path part = Files.createTempFile(file.toAbsolutePath().getParent(), ".redisha-", ".part");
             part.toFile().deleteOnExit();
@@ -85,8 +85,16 @@ public record Backup(NamespaceClient client, LiveRelease release, Dialog dialog,
                 .orElse(members.master());
     }
 
-    private Member ask(LivePod pod) {
-        return Members.ask(client, release, pod);
+    private Member named(String name) {
+        Member member = Members.ask(client, release, Members.named(release, name));
+        // A replica that has never had a link reports the time -1.
+        if (member.keys() == 0 && member.info().number("master_link_down_since_seconds") == -1) {
+            throw new UserError(
+                    name + " has no keys, and has not copied its master yet",
+                    "No file was written. Choose another member, or wait until this one is in sync: redisha status "
+                            + release.name() + client.options());
+        }
+        return member;
     }
 
     private long download(Member source, Path part) throws IOException {

@@ -45,6 +45,23 @@ class BackupTest {
     }
 
     @Test
+    void a_named_member_that_has_copied_nothing_gives_no_empty_dump() throws IOException {
+        try (MembersInCluster release =
+                new MembersInCluster(folder, new TestValues().with("replicas: 2"), Shell.DASH)) {
+            Members members = release.members;
+            members.addConfig(1, "replicaof " + members.address(0) + " " + FreePorts.next());
+            release.startWithoutGuards();
+
+            assertThat(release.redisha(2, "backup --member cache-server-1 --to " + folder.resolve("1")))
+                    .contains("cache-server-1 has no keys, and has not copied its master yet");
+
+            assertThat(folder.resolve("1")).doesNotExist();
+            assertThat(release.redisha(0, "backup --member cache-server-0 --to " + folder.resolve("0")))
+                    .contains("0 keys");
+        }
+    }
+
+    @Test
     void a_replica_that_has_rejected_a_command_is_not_saved() throws IOException {
         try (MembersInCluster release =
                 new MembersInCluster(folder, new TestValues().with("replicas: 2"), Shell.DASH)) {
