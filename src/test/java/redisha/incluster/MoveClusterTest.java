@@ -489,7 +489,11 @@ class MoveClusterTest {
                 Checkout.classPath(),
                 Main.class.getName()));
         line.addAll(List.of(command.split(" ")));
-        Process process = new ProcessBuilder(line).inheritIO().start();
+        // Surefire reads the results of the tests from the standard output of this JVM.
+        Process process = new ProcessBuilder(line)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
         try {
             Namespace.await(seen, () -> process.isAlive() && app.kubectl(seen).isEmpty() ? "nothing" : "");
         } finally {
