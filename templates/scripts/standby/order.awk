@@ -163,7 +163,14 @@ function is_complete(member,    each) {
 # 'wrote' is about LATE seconds before the last write, so a member that has stopped together with the other one has missed nothing.
 function has_missed_writes(member, other_member) {
     if (!is_further(other_member, member)) return 0
+    if (!knows_last_write(other_member)) return 1
     return of(member, "source") != of(other_member, "source") || of(other_member, "wrote") - likely_reach_of(member) >= 0
+}
+
+# [2] 'wrote' speaks only for the place in the record. A member records a stream after a round in which it was ready and linked,
+# and the source may be lost before that. Whatever the member has beyond its record may be writes.
+function knows_last_write(member) {
+    return of(member, "wrote") != "" && of(member, "stream") == stream_of(member) && of(member, "reached") - reach_of(member) >= 0
 }
 
 # There are four ways, and only the last can lose writes:

@@ -163,7 +163,14 @@ function is_complete(member,    each) {
 
 function has_missed_writes(member, other_member) {
     if (!is_further(other_member, member)) return 0
+    if (!knows_last_write(other_member)) return 1
     return of(member, "source") != of(other_member, "source") || of(other_member, "wrote") - likely_reach_of(member) >= 0
+}
+
+
+
+function knows_last_write(member) {
+    return of(member, "wrote") != "" && of(member, "stream") == stream_of(member) && of(member, "reached") - reach_of(member) >= 0
 }
 
 

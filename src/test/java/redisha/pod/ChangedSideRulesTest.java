@@ -80,6 +80,7 @@ class ChangedSideRulesTest {
             order # if (are_alike
             order # if (is_marked(each)
             order # if (!is_further(other_member, member))
+            order # if (!knows_last_write(other_member))
             order # if (note["other"] == "yielded" && has_last_write(successor))
             order # if (other["needs"] == "")
             order # if (!is_current)

@@ -297,8 +297,8 @@ class SideDecisionTest {
             textBlock =
                     """
                     own: diverged=yes                                         | rest  | side=standby
-                    own: diverged=yes; b c: offset=400                        | rest  | side=standby
-                    b c: diverged=yes offset=600                              | force | term=1
+                    own: diverged=yes; record: wrote=300; b c: offset=400     | rest  | side=standby
+                    b c: diverged=yes offset=600 reached=600 wrote=400        | force | term=1
                     own: diverged=yes; b c: diverged=yes                      | force | term=1
                     own: diverged=yes; b c: keys=no                           | force | term=1
                     b: diverged=yes; other: state=master; a: link=up          | switch | covers=S
@@ -325,6 +325,11 @@ class SideDecisionTest {
                     record b: wrote=9; c: source=D.w replid=R stream=R synced=9   | force | term=1
                     record: wrote=450; b: diverged= offset=460; c: offset=400     | rest  | side=standby
                     record b: wrote=450; c: offset=400 copy=stopped rules=4       | force | rules=4
+                    record b: stream= reached=; c: offset=400                     | force | term=1
+                    record b: wrote=; c: offset=400                               | force | term=1
+                    record b: wrote=399 stream=R; c: offset=400                   | force | term=1
+                    record b: wrote=399 reached=450; c: offset=400                | force | term=1
+                    record b: stream= reached=                                    | rest  | side=standby
                     """)
     void a_sound_copy_that_has_missed_writes_does_not_beat_a_marked_one(String changes, String action, String words)
             throws IOException {
