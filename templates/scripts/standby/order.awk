@@ -167,8 +167,8 @@ function has_missed_writes(member, other_member) {
     return of(member, "source") != of(other_member, "source") || of(other_member, "wrote") - likely_reach_of(member) >= 0
 }
 
-# [2] 'wrote' speaks only for the place in the record. A member records a stream after a round in which it was ready and linked,
-# and the source may be lost before that. Whatever the member has beyond its record may be writes.
+# [2] 'wrote' speaks only for the place in the record, which follows the files. Redis may be ahead of both, as while it writes its
+# files after a full sync. Whatever a member has beyond its record may be writes.
 function knows_last_write(member) {
     return of(member, "wrote") != "" && of(member, "stream") == stream_of(member) && of(member, "reached") - reach_of(member) >= 0
 }

@@ -60,11 +60,24 @@ function has_resynced() { return own["resync"] == "begun" && (is_linked(me) || c
 
 
 function update_position() {
+    adopt_expected()
     if (same_id(kept["id"] "", record["stream"] "")) {
         record["wrote"] = kept["wrote"]
         record["reached"] = higher(record["reached"] + 0, kept["marks"] + 0)
     }
     show("source stream reached wrote ticket")
+}
+
+
+
+function expect_stream() { note["expects"] = other["replid"] == record["stream"] ? "" : source_name() "@" other["replid"] }
+
+function adopt_expected(    expected) {
+    name_parts(before["expects"] "", "source stream", expected)
+    if (!same_id(kept["id"] "", expected["stream"] "")) return
+    record["source"] = expected["source"]
+    record["stream"] = expected["stream"]
+    record["reached"] = note["expects"] = ""
 }
 
 
@@ -83,6 +96,7 @@ function watch_source(    stays_absent) {
     if (note["other"] == "known") note["forwards"] = "yes"
     if (note["other"] ~ UNREACHABLE) note["forwards"] = before["forwards"]
     measure_copy()
+    if (note["other"] == "known") expect_stream()
 }
 
 

@@ -30,7 +30,7 @@ BEGIN {
     OTHER_KEYS = "older|unrelated"
     SECOND_SOURCE = "writable|blocked"
     RECORD = "side term used ordered given touched planned ticket lifts source stream reached wrote synced blocks covers yields upto unique"
-    NOTE = "rules holds other better heard since forwards copy behind goal asked tries retry keeps orders told diverged waits calm"
+    NOTE = "rules holds expects other better heard since forwards copy behind goal asked tries retry keeps orders told diverged waits calm"
 
     note["rules"] = 4
 }
@@ -373,6 +373,7 @@ function must_look_again(successor) {
 function as_standby(    step) {
     note["tries"] = before["tries"]
     note["retry"] = before["retry"]
+    note["expects"] = before["expects"]
     if (!runs(me)) return "rest"
     note["diverged"] = fact[me, "diverged"] = has_resynced() ? "" : own["diverged"]
     watch_source()

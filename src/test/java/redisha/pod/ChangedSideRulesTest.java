@@ -51,6 +51,8 @@ class ChangedSideRulesTest {
             side  # if (!is_comparable)
             side  # if (!runs(me)) return own["on_disk"] == "yes"
             side  # if (is_loading(me))
+            copy  # if (!same_id(kept["id"] "", expected["stream"] ""))
+            copy  # if (note["other"] == "known") expect_stream()
             copy  # if (branch == ""
             copy  # if (other["keys"] != "yes")
             copy  # if (base == ""

@@ -115,6 +115,27 @@ class SideDecisionTest {
         check(STANDBY + changes, action, words);
     }
 
+    /** The source has failed over from the stream S to T. No round of a has seen a link to T, and the source may be gone. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    note: expects=; other: replid=T replid2=S fork=501; kept: id=S   | dial-source | expects=D.x@T stream=S
+                    other: state=silent; kept: id=S                                  | rest        | expects=D.x@T stream=S
+                    other: state=silent; kept: id=U                                  | rest        | stream=S !wrote=650
+                    other: state=silent; kept: id=T                                  | rest        | stream=T wrote=650 !expects=D.x@T
+                    other: state=silent; kept: id=T marks=40; note: expects=D.y@T    | rest        | source=D.y stream=T reached=40
+                    other: state=silent; kept: id=T; record: stream= reached=        | rest        | stream=T reached=700
+                    other: replid=U history=D.y,D.x@1:1:9@1:T:600; kept: id=T        | rest        | other=older
+                    other: replid=U history=D.y,D.x@1:1:9@1:T:700; kept: id=T        | dial-source | other=known expects=D.y@U
+                    other: replid=T offset=700; a: replid=T offset=700 link=up       | rest        | stream=T !expects=D.x@T
+                    """)
+    void the_record_follows_the_files_to_the_stream_of_the_known_source(String changes, String action, String words)
+            throws IOException {
+        check(STANDBY + "a: link=down; note: expects=D.x@T; kept: marks=700 wrote=650;" + changes, action, words);
+    }
+
     /** The member b was promoted by force at the offset 500, and the Redis of a has restarted since its guard stored 450. */
     @ParameterizedTest
     @CsvSource(
