@@ -194,8 +194,8 @@ function better_side(    lead, is_same_copy) {
 # ---- How far this member is
 
 # Notes whether this copy is current and how far it is behind, and records its place.
-# [2] The record gets a place only while Redis is ready, so that its files have the copy. The stream must be that of the known source,
-# or the one that the record has already.
+# [2] The record takes the place that Redis shows only while Redis is ready, so that its files have the copy. The stream must be that
+# of the known source, or the one that the record has already.
 function measure_copy(    is_on_stream, is_fed, synced, keeps_stream, may_record) {
     is_on_stream = is_linked(me) && note["other"] == "known" && of(me, "replid") == other["replid"]
     # The writes of the source may still arrive although new connections to it fail.
