@@ -85,6 +85,8 @@ yield_to() (
     echo 1<>"$SIDE_NOTE"
     ask_master config set "$(standby_title)" >/dev/null
     for_replicas block_replica
+    # The successor may take seconds. A replica that was elected meanwhile would get the clients, and refuse their writes.
+    forbid_all_elections &
     ask_successor publish redisha:promote "$(field yields "$CHANGED_SIDE")" >/dev/null
     echo "This release has stepped down for $OTHER_HOST, which has all its writes"
     # Any earlier, the proxies of both sides would pass the clients to each other.
@@ -138,8 +140,7 @@ step_down() {
         store_side || return 1
     fi
     tell_members stepped-down
-    forbid_elections localhost
-    for_replicas forbid_elections
+    forbid_all_elections
     forget_orders
     withdraw_offer
     echo "The other side is the source now, so this member becomes part of the standby"
@@ -155,6 +156,11 @@ for_replicas() (
 
 block_replica() {
     block_writes redis_at "$1" >/dev/null || true
+}
+
+forbid_all_elections() {
+    forbid_elections localhost
+    for_replicas forbid_elections
 }
 
 # forbid_elections HOST

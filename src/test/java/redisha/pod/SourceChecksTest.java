@@ -63,6 +63,19 @@ class SourceChecksTest extends SideChecks {
         assertReplicaCannotTakeOver();
     }
 
+    /** A master that the Sentinels elected meanwhile would be blocked, and the proxies would lead clients to it. */
+    @Test
+    void no_sentinel_may_elect_a_master_while_the_successor_is_slow() throws IOException {
+        serveSuccessor(2);
+        beforeLine("role", awaitNoQuorum(0) + awaitNoQuorum(1) + toOutside("replicaof no one"));
+
+        guard(YIELD);
+
+        assertThat(setting(0, "proc-title-template"))
+                .as("the successor was promoted while this member waited for that")
+                .contains(" forwards=yes");
+    }
+
     @Test
     void it_stays_unless_the_sentinels_name_it_and_lead_no_failover() throws IOException {
         serveSuccessor(1);
@@ -376,6 +389,14 @@ class SourceChecksTest extends SideChecks {
                 toOutside("client kill type master"),
                 toMember("set key missed"),
                 HURRY);
+    }
+
+    /** Shell text that waits for as long as this Sentinel could win an election. */
+    private String awaitNoQuorum(int index) {
+        return "while real -h %s -p %d sentinel master mymaster | grep -A 1 -x quorum | grep -qx 1; do sleep 0.01; done; "
+                .formatted(
+                        members.address(index),
+                        members.release().sentinel().ports().plain());
     }
 
     private void assertStays(String reason) throws IOException {
