@@ -39,7 +39,7 @@ class CiRunTest {
         checkout = Files.createDirectories(folder.resolve("checkout/.ci")).getParent();
         Files.copy(Path.of(".ci/run"), checkout.resolve(".ci/run"));
         for (String program : List.of(
-                "verify", "dist/check", "src/test/musl-busybox", "bin/mvn", "bin/make", "bin/npm", "bin/apt-get")) {
+                "verify", "dist/check", "src/test/musl-program", "bin/mvn", "bin/make", "bin/npm", "bin/apt-get")) {
             Sandbox.executable(checkout.resolve(program), FAKE);
         }
         Sandbox.executable(checkout.resolve("bin/python3"), "");

@@ -713,6 +713,7 @@ final class Members implements AutoCloseable {
                 bin,
                 "redis-cli",
                 """
+                program=%s
                 for word; do
                     shift
                     if [ "$before" = -h ]; then
@@ -720,9 +721,10 @@ final class Members implements AutoCloseable {
                     fi
                     set -- "$@" "$word"
                     before=$word
+                    if [ "$word" = --tls ]; then program=%s; fi
                 done
-                exec %s -h %s "$@\""""
-                        .formatted(table, Programs.path("redis-cli"), address(index)));
+                exec $program -h %s "$@\""""
+                        .formatted(shell.redisCli(), table, Programs.path("redis-cli"), address(index)));
     }
 
     private static void program(Path bin, String name, String text) throws IOException {

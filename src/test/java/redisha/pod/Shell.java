@@ -15,6 +15,11 @@ enum Shell {
             "sh awk cat chmod cp cut date df env find grep head ln ls mkdir mkfifo mktemp mv readlink rm"
                     + " sed sha256sum sleep sort stat sync tail tee timeout touch tr uniq wc";
 
+    /** For calls without TLS. The scripts start it so often that only the tests with bash take the slow one of the machine. */
+    Path redisCli() throws IOException {
+        return this == BASH ? Programs.path("redis-cli") : Programs.muslRedisCli();
+    }
+
     /** Puts the tools into a folder that is to stand first on the search path. */
     void furnish(Path bin) throws IOException {
         if (this != BUSYBOX) {

@@ -46,14 +46,23 @@ public final class Programs {
         return muslBusybox("own");
     }
 
-    /** @param version one of those that {@code src/test/musl-busybox} lists */
+    /** @param version one of those that {@code src/test/musl-program} lists */
     public static Path muslBusybox(String version) throws IOException {
-        SuiteRules.mayRun("busybox");
-        Process script = new ProcessBuilder("src/test/musl-busybox", version)
+        return withMusl("busybox", version);
+    }
+
+    /** It starts in a tenth of the time that Debian's takes, but has no TLS. The first call on a machine builds it. */
+    public static Path muslRedisCli() throws IOException {
+        return withMusl("redis-cli", "own");
+    }
+
+    private static Path withMusl(String name, String version) throws IOException {
+        SuiteRules.mayRun(name);
+        Process script = new ProcessBuilder("src/test/musl-program", name, version)
                 .redirectErrorStream(true)
                 .start();
         List<String> said = script.inputReader().lines().toList();
-        if (Await.exitCode("src/test/musl-busybox", script) != 0) {
+        if (Await.exitCode("src/test/musl-program", script) != 0) {
             throw new AssertionError(String.join("\n", said));
         }
         return Path.of(said.get(said.size() - 1));
