@@ -721,7 +721,7 @@ final class Members implements AutoCloseable {
                     fi
                     set -- "$@" "$word"
                     before=$word
-                    if [ "$word" = --tls ]; then program=%s; fi
+                    case $word in --tls | --no-verify-hostname) program=%s ;; esac
                 done
                 exec $program -h %s "$@\""""
                         .formatted(shell.redisCli(), table, Programs.path("redis-cli"), address(index)));
