@@ -709,22 +709,29 @@ final class Members implements AutoCloseable {
         program(bin, "redis-sentinel", real + " --sentinel");
         String table = folder.resolve("names").toString();
         program(bin, "getent", "sed -n \"s/^${2%%.*} \\(.*\\)/\\1 $2/p\" " + table);
-        program(
-                bin,
-                "redis-cli",
+        // A static shell starts in half the time of /bin/sh.
+        executable(
+                bin.resolve("redis-cli"),
                 """
+                #!%s sh
                 program=%s
                 for word; do
                     shift
-                    if [ "$before" = -h ]; then
+                    case $before:$word in -h:*[!0-9.]*)
                         while read -r name address; do [ "$name" != "$word" ] || word=$address; done <%s
-                    fi
+                    esac
                     set -- "$@" "$word"
                     before=$word
                     case $word in --tls | --no-verify-hostname) program=%s ;; esac
                 done
-                exec $program -h %s "$@\""""
-                        .formatted(shell.redisCli(), table, Programs.path("redis-cli"), address(index)));
+                exec $program -h %s "$@"
+                """
+                        .formatted(
+                                Programs.muslBusybox(),
+                                shell.redisCli(),
+                                table,
+                                Programs.path("redis-cli"),
+                                address(index)));
     }
 
     private static void program(Path bin, String name, String text) throws IOException {

@@ -6,6 +6,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,6 +18,8 @@ public final class Programs {
 
     /** The search path, and where Debian keeps what only root has on it. */
     private static final String SEARCH = System.getenv("PATH") + ":/usr/local/sbin:/usr/sbin:/sbin";
+
+    private static final Map<List<String>, Path> BUILT = new ConcurrentHashMap<>();
 
     private Programs() {}
 
@@ -58,6 +62,14 @@ public final class Programs {
 
     private static Path withMusl(String name, String version) throws IOException {
         SuiteRules.mayRun(name);
+        List<String> wanted = List.of(name, version);
+        if (!BUILT.containsKey(wanted)) {
+            BUILT.put(wanted, build(name, version));
+        }
+        return BUILT.get(wanted);
+    }
+
+    private static Path build(String name, String version) throws IOException {
         Process script = new ProcessBuilder("src/test/musl-program", name, version)
                 .redirectErrorStream(true)
                 .start();
