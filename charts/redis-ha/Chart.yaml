@@ -1,7 +1,7 @@
 apiVersion: v2
 name: redis-ha
 version: 2.0.0
-appVersion: 8.12.0-alpine
+appVersion: 8.12.2-alpine
 type: application
 description: "Highly available Redis: 3 members with Sentinel behind HAProxy, which always routes to the master, with passwords. Made by redisha, with the values of DandyDeveloper's redis-ha chart."
 keywords:
@@ -25,4 +25,4 @@ annotations:
     - name: haproxy
       image: public.ecr.aws/docker/library/haproxy:3.2.27-alpine
     - name: redis
-      image: public.ecr.aws/docker/library/redis:8.12.0-alpine
+      image: public.ecr.aws/docker/library/redis:8.12.2-alpine

@@ -49,7 +49,7 @@ image:
   # repository: public.ecr.aws/docker/library/redis
 
   # Tag of that image. A digest may follow it, as in 8.8.0-alpine@sha256:...
-  # tag: 8.12.0-alpine
+  # tag: 8.12.2-alpine
 
   # When a node fetches the image: each time, only when it is missing, or never.
   pullPolicy: IfNotPresent

@@ -1062,7 +1062,7 @@ spec:
             topologyKey: kubernetes.io/hostname
       initContainers:
       - name: config-init
-        image: public.ecr.aws/docker/library/redis:8.12.0-alpine
+        image: public.ecr.aws/docker/library/redis:8.12.2-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -1115,7 +1115,7 @@ spec:
           mountPath: /run/redisha/state
       containers:
       - name: redis
-        image: public.ecr.aws/docker/library/redis:8.12.0-alpine
+        image: public.ecr.aws/docker/library/redis:8.12.2-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -1212,7 +1212,7 @@ spec:
               - /bin/sh
               - /readonly-config/trigger-failover-if-master.sh
       - name: sentinel
-        image: public.ecr.aws/docker/library/redis:8.12.0-alpine
+        image: public.ecr.aws/docker/library/redis:8.12.2-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -1289,7 +1289,7 @@ spec:
               - /bin/sh
               - /health/sentinel_prestop.sh
       - name: split-brain-fix
-        image: public.ecr.aws/docker/library/redis:8.12.0-alpine
+        image: public.ecr.aws/docker/library/redis:8.12.2-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh

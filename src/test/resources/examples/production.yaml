@@ -1491,7 +1491,7 @@ spec:
             cache-redis-ha: replica
       initContainers:
       - name: config-init
-        image: public.ecr.aws/docker/library/redis:8.12.0-alpine
+        image: public.ecr.aws/docker/library/redis:8.12.2-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -1551,7 +1551,7 @@ spec:
           mountPath: /run/redisha/state
       containers:
       - name: redis
-        image: public.ecr.aws/docker/library/redis:8.12.0-alpine
+        image: public.ecr.aws/docker/library/redis:8.12.2-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -1655,7 +1655,7 @@ spec:
               - /bin/sh
               - /readonly-config/trigger-failover-if-master.sh
       - name: sentinel
-        image: public.ecr.aws/docker/library/redis:8.12.0-alpine
+        image: public.ecr.aws/docker/library/redis:8.12.2-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -1739,7 +1739,7 @@ spec:
               - /bin/sh
               - /health/sentinel_prestop.sh
       - name: split-brain-fix
-        image: public.ecr.aws/docker/library/redis:8.12.0-alpine
+        image: public.ecr.aws/docker/library/redis:8.12.2-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -1969,7 +1969,7 @@ spec:
             runAsNonRoot: true
           initContainers:
           - name: dump
-            image: public.ecr.aws/docker/library/redis:8.12.0-alpine
+            image: public.ecr.aws/docker/library/redis:8.12.2-alpine
             imagePullPolicy: IfNotPresent
             command:
             - sh

@@ -1022,7 +1022,7 @@ spec:
             topologyKey: kubernetes.io/hostname
       initContainers:
       - name: config-init
-        image: public.ecr.aws/docker/library/redis:8.12.0-alpine
+        image: public.ecr.aws/docker/library/redis:8.12.2-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -1070,7 +1070,7 @@ spec:
           mountPath: /run/redisha/state
       containers:
       - name: redis
-        image: public.ecr.aws/docker/library/redis:8.12.0-alpine
+        image: public.ecr.aws/docker/library/redis:8.12.2-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -1165,7 +1165,7 @@ spec:
               - /bin/sh
               - /readonly-config/trigger-failover-if-master.sh
       - name: sentinel
-        image: public.ecr.aws/docker/library/redis:8.12.0-alpine
+        image: public.ecr.aws/docker/library/redis:8.12.2-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -1240,7 +1240,7 @@ spec:
               - /bin/sh
               - /health/sentinel_prestop.sh
       - name: split-brain-fix
-        image: public.ecr.aws/docker/library/redis:8.12.0-alpine
+        image: public.ecr.aws/docker/library/redis:8.12.2-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh

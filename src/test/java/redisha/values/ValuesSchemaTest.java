@@ -47,7 +47,7 @@ class ValuesSchemaTest {
         assertThat(plain.get("image"))
                 .isEqualTo(Map.of(
                         "repository", "public.ecr.aws/docker/library/redis",
-                        "tag", "8.12.0-alpine",
+                        "tag", "8.12.2-alpine",
                         "pullPolicy", "IfNotPresent"));
         assertThat(plain.containsKey("podAnnotations")).isFalse();
         assertThat(plain.containsKey("redisPassword")).isTrue();
