@@ -15,9 +15,12 @@ import redisha.redis.Await;
 
 /** {@code redisha move}: from one running Redis to a release, step by step. */
 final class MoveCommand extends Command {
+    private static final int TIMEOUT_MILLIS = 5000;
+
     private final ValuesOptions values = new ValuesOptions();
     private final ValidationOptions validating = new ValidationOptions();
     private final Await await;
+    private final int timeout;
     private String service;
     private String source;
     private String to;
@@ -30,10 +33,10 @@ final class MoveCommand extends Command {
     private boolean yes;
 
     MoveCommand(Environment environment) {
-        this(environment, new Await(environment.nanos()));
+        this(environment, new Await(environment.nanos()), TIMEOUT_MILLIS);
     }
 
-    MoveCommand(Environment environment, Await await) {
+    MoveCommand(Environment environment, Await await, int timeout) {
         super(
                 environment,
                 "",
@@ -47,6 +50,7 @@ final class MoveCommand extends Command {
                         + " Service routes to it. Every command can be repeated and continues where the last one ended."
                         + " docs/move.md has an example.");
         this.await = await;
+        this.timeout = timeout;
         add(argument(String.class, given -> service = given)
                 .paramLabel("SERVICE")
                 .arity("0..1")
@@ -97,8 +101,8 @@ final class MoveCommand extends Command {
         Progress progress = new Progress(err(), environment.terminal());
         try (NamespaceClient client = cluster.connect(namespace)) {
             String line = "redisha move " + (old.outside() ? "--source " : "") + old + client.options() + " --to " + to;
-            Move move =
-                    new Move(new Move.Request(old, to, step, force), client, new Terminal(this, progress, line), await);
+            Move move = new Move(
+                    new Move.Request(old, to, step, force), client, new Terminal(this, progress, line), await, timeout);
             environment.atExit().accept(move::awaitStep);
             move.run(new ClusterRenderer(this, values, validating, client, to), cluster.source());
             return ExitCode.FINE;

@@ -15,6 +15,7 @@ public final class Move {
     private final NamespaceClient client;
     private final Dialog dialog;
     private final Waiting waiting;
+    private final int timeout;
 
     /**
      * @param to the name of the new release
@@ -22,7 +23,9 @@ public final class Move {
      */
     public record Request(Source source, String to, Step step, boolean force) {}
 
-    public Move(Request request, NamespaceClient client, Dialog dialog, Await await) {
+    /** @param timeout milliseconds for a connection to a server, and for each answer */
+    public Move(Request request, NamespaceClient client, Dialog dialog, Await await, int timeout) {
+        this.timeout = timeout;
         this.request = request;
         this.client = client;
         this.dialog = dialog;
@@ -32,7 +35,7 @@ public final class Move {
 
     /** @throws UserError when the step is not complete */
     public void run(ReleaseRenderer renderer, ClusterSource cluster) {
-        try (Servers servers = new Servers()) {
+        try (Servers servers = new Servers(timeout)) {
             Situation now = Situation.read(request, client, servers);
             now.state().check(request.step(), request.source(), request.to());
             if (now.state() == MoveState.FINISHED) {

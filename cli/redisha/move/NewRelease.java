@@ -35,7 +35,7 @@ final class NewRelease {
         this.client = client;
         this.live = live;
         this.servers = servers;
-        connections = live.connections(client, Servers.TIMEOUT);
+        connections = live.connections(client, servers.timeout());
         for (LivePod pod : members()) {
             try {
                 if (!pod.state().equals("Pending")) {

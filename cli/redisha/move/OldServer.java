@@ -56,7 +56,7 @@ record OldServer(
                 source.port(),
                 0,
                 release.tls().filter(given -> source.tls()).map(RedisAccess.Tls::asRequired));
-        RedisClient master = servers.at(new Connections(access, Servers.TIMEOUT), source.name(), source.port());
+        RedisClient master = servers.at(new Connections(access, servers.timeout()), source.name(), source.port());
         return new OldServer(
                 source.name(),
                 master,

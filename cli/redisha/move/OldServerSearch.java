@@ -76,7 +76,7 @@ final class OldServerSearch {
         // configuration.
         RedisAccess own = proxied ? release.access() : Credentials.of(client, first);
         boolean alone = release.running(Program.REDIS).size() == 1;
-        connections = new Connections(alone ? release.access() : own, Servers.TIMEOUT, client::connect);
+        connections = new Connections(alone ? release.access() : own, servers.timeout(), client::connect);
         List<LivePod> candidates = running(release.running(Program.REDIS));
         List<LivePod> members = known.stream()
                 .flatMap(name -> candidates.stream().filter(pod -> pod.name().equals(name)))

@@ -9,10 +9,17 @@ import redisha.redis.RedisClient;
 
 /** The connections of one command. They stay open, since opening one through the API server would prolong a pause. */
 final class Servers implements AutoCloseable {
-    /** Milliseconds for a connection, and for each answer. */
-    static final int TIMEOUT = 5000;
-
     private final Map<String, RedisClient> open = new TreeMap<>();
+    private final int timeout;
+
+    Servers(int timeout) {
+        this.timeout = timeout;
+    }
+
+    /** Milliseconds for a connection, and for each answer. */
+    int timeout() {
+        return timeout;
+    }
 
     RedisClient of(Connections connections, LivePod pod, Program program) {
         int port = pod.port(program);

@@ -36,6 +36,14 @@ public record QuickMove(int exitCode, String output) {
         return execute(arguments, quickClock(), new SequenceInputStream(delay, yes), true);
     }
 
+    /** For a command whose wait cannot succeed: each pause takes a minute on its clock, and no real time. */
+    public static QuickMove withoutWaiting(List<String> arguments) {
+        AtomicLong clock = new AtomicLong();
+        return run(
+                arguments,
+                new Await(clock::get, _ -> clock.addAndGet(Duration.ofMinutes(1).toNanos())));
+    }
+
     private static Await quickClock() {
         AtomicLong clock = new AtomicLong();
         AtomicLong polls = new AtomicLong();
@@ -65,7 +73,8 @@ public record QuickMove(int exitCode, String output) {
                 task -> {});
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output);
-        int exitCode = new CommandLine(new MoveCommand(environment, await).spec)
+        int exitCode = new CommandLine(
+                        new MoveCommand(environment, await, redisha.support.Await.millisForAnswer()).spec)
                 .setOut(writer)
                 .setErr(writer)
                 .setExecutionExceptionHandler(new ErrorHandler(writer))

@@ -13,12 +13,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redisha.redis.LocalRedis;
+import redisha.support.Await;
 import redisha.values.GivenValues;
 import redisha.values.SetOption;
 import redisha.values.ValuesReader;
 import redisha.values.ValuesSchema;
 
 @Tag("servers")
+@Tag("gate")
 class OldSettingsTest {
 
     @ParameterizedTest
@@ -44,7 +46,7 @@ class OldSettingsTest {
                 .given(new ValuesReader.Request(
                         List.of(), List.of(), "", Map.of(SetOption.TYPED, List.of(values)), false));
         try (LocalRedis server = new LocalRedis(folder);
-                Servers servers = new Servers()) {
+                Servers servers = new Servers(Await.millisForAnswer())) {
             OldServer old = OldServer.outside(Source.ofUrl("127.0.0.1:" + server.port()), LocalRedis.OPEN, servers);
 
             OldSettings settings = new OldSettings(old, Modules.names(info), given);

@@ -90,6 +90,7 @@ class FetchChecksTest extends ScriptChecks {
         prepare("redis", "redis://" + OUTSIDE + ":" + outsidePort, ", timeout: 1");
         before(0, "redis-cli", "echo half >/data/dump.rdb_; exit 1");
         askOutside("CLIENT PAUSE 600000 ALL");
+        clock(0).hurry();
 
         Members.Outcome outcome = restore();
 

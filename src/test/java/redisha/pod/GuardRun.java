@@ -10,10 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import redisha.support.Await;
 
-/**
- * Functions of a guard that a test halts before a command, to change something at that very moment. Their clock stands still until the
- * test moves it, and no call has a time limit, so a busy machine changes nothing. A member has one run at a time.
- */
+/** Functions of a guard that a test halts before a command, to change something at that very moment. A member has one run at a time. */
 final class GuardRun {
     private static final String HALT =
             """
@@ -39,16 +36,17 @@ final class GuardRun {
             echo $$ >/dev/shm/shell
             STOPPER=$$
             sleep() { halt "sleep $1" || true; /bin/sleep 0.005; }
-            date() { if [ "$1" = +%s ]; then cat /dev/shm/clock; else command date "$@"; fi; }
             """;
 
     private final Path memory;
+    private final ScriptClock clock;
     private final FutureTask<Members.Outcome> shell;
     private final Thread thread;
 
     /** The shell starts with the first step that the test lets it take. */
-    GuardRun(Path memory, Callable<Members.Outcome> shell) {
+    GuardRun(Path memory, ScriptClock clock, Callable<Members.Outcome> shell) {
         this.memory = memory;
+        this.clock = clock;
         this.shell = new FutureTask<>(shell);
         this.thread = new Thread(this.shell);
     }
@@ -79,7 +77,7 @@ final class GuardRun {
 
     /** Every wait that has begun is over. */
     GuardRun letTimeRunOut() throws IOException {
-        replace("clock", Long.parseLong(Members.read(memory.resolve("clock"))) + 1000 + "\n");
+        clock.advance(1000);
         return this;
     }
 
@@ -95,16 +93,12 @@ final class GuardRun {
     }
 
     private void goOn(String haltAt) throws IOException {
-        replace("halt-at", haltAt);
+        Path next = Files.writeString(memory.resolve("next"), haltAt);
+        Files.move(next, memory.resolve("halt-at"), StandardCopyOption.ATOMIC_MOVE);
         Files.deleteIfExists(memory.resolve("halted"));
         if (thread.getState() == Thread.State.NEW) {
             thread.start();
         }
-    }
-
-    private void replace(String file, String text) throws IOException {
-        Files.move(
-                Files.writeString(memory.resolve("next"), text), memory.resolve(file), StandardCopyOption.ATOMIC_MOVE);
     }
 
     private Members.Outcome outcome() {

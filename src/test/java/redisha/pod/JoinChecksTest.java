@@ -17,10 +17,6 @@ class JoinChecksTest extends ScriptChecks {
     private static final String REFUSES = "NOREPLICAS Not enough good replicas to write.";
     private static final String ROUND = "SEEN=$(survey_own); if join_step; then echo copies; else echo own data; fi";
 
-    /** Each look at the clock takes a second. */
-    private static final String FAST_CLOCK =
-            "if [ \"$1\" = +%s ]; then echo >>/dev/shm/clock; echo $(($(real +%s) + $(wc -l </dev/shm/clock))); exit; fi";
-
     @Test
     void it_takes_over_when_it_is_asked_to_and_only_once() throws IOException {
         copy(1, "");
@@ -52,11 +48,13 @@ class JoinChecksTest extends ScriptChecks {
     @Test
     void it_takes_over_only_if_a_majority_has_the_data_and_no_running_member_is_behind() throws IOException {
         copy(3, "");
+        clock(0).hurry();
         assertStays("a member is behind");
         follow(1, members.address(0), port());
         follow(2, members.address(0), port());
         cutLink(2);
         askOutside("SET key missed");
+        clock(0).hurry();
         assertStays("a member is behind");
         members.kill("redis", 2);
         Await.seen("next", () -> members.askRedis(1, "GET", "key"));
@@ -111,7 +109,7 @@ class JoinChecksTest extends ScriptChecks {
     @Test
     void the_clients_stay_if_the_last_write_does_not_arrive() throws IOException {
         copy(1, "");
-        beforeCommand("*' client pause '*", missWrite());
+        beforeCommand("*' client pause '*", missWrite() + "; " + ScriptClock.HURRY);
 
         assertStays("the last writes did not arrive");
     }
@@ -139,6 +137,7 @@ class JoinChecksTest extends ScriptChecks {
     void only_a_person_can_give_up_an_old_server_that_does_not_answer() throws IOException {
         copy(1, "");
         stopOutside();
+        clock(0).hurry();
         requestSwitch();
         assertThat(round(0)).contains("If it is lost");
         assertThat(members.role(0)).startsWith("slave");
@@ -339,9 +338,6 @@ class JoinChecksTest extends ScriptChecks {
         startOutside();
         release(replicas, "{%s join: {host: %s, port: %d}}".formatted(values, OUTSIDE, outsidePort));
         init(0);
-        for (int index : members.release().indexes()) {
-            before(index, "date", FAST_CLOCK);
-        }
     }
 
     /** The first member copies the old server, and no other one runs. */
@@ -418,6 +414,7 @@ class JoinChecksTest extends ScriptChecks {
     private void assertStays(String reason) throws IOException {
         requestSwitch();
         assertThat(round(0)).contains("did not take over").contains(reason);
+        clock(0).stopHurrying();
         assertThat(members.data(0).resolve("conf/switch")).doesNotExist();
         assertOldServerServes();
     }

@@ -37,11 +37,9 @@ abstract class MemberChecks extends ScriptChecks {
                 .collect(Collectors.joining());
         for (int index : members.release().indexes()) {
             write(file(index, "conf/addresses"), addresses);
-            write(memory(index).resolve("clock"), Instant.now().getEpochSecond() + "\n");
             write(memory(index).resolve("halt-at"), "");
             members.addConfig(index, "hz 100\nrepl-diskless-sync no\nreplica-announce-ip " + members.address(index));
             before(index, "redis-cli", GuardRun.BEFORE_CLI);
-            before(index, "timeout", "shift; exec \"$@\"");
             // The container of Redis gets its configuration when it first waits for it.
             before(
                     index,
@@ -51,7 +49,7 @@ abstract class MemberChecks extends ScriptChecks {
     }
 
     GuardRun guard(int index, String text) {
-        GuardRun run = new GuardRun(memory(index), () -> inGuard(index, "", GuardRun.BEGINNING + text));
+        GuardRun run = new GuardRun(memory(index), clock(index), () -> inGuard(index, "", GuardRun.BEGINNING + text));
         runs.add(run);
         return run;
     }

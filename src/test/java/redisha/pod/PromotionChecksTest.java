@@ -1,6 +1,7 @@
 package redisha.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static redisha.pod.ScriptClock.HURRY;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,8 +40,8 @@ class PromotionChecksTest extends SideChecks {
         ask(0, "RPUSH number 1");
         askOutside("INCR number");
         Await.containing("unexpected_error_replies:1", () -> ask(0, "INFO stats"));
-        letClockHurry();
-        assertThat(guard(HURRY + "; " + action("switch"))).contains("No switchover");
+        clock(0).hurry();
+        assertThat(act(0, "switch")).contains("No switchover");
 
         ask(0, "CONFIG RESETSTAT");
         ask(0, "CLIENT KILL TYPE master");
@@ -55,7 +56,6 @@ class PromotionChecksTest extends SideChecks {
     @Test
     void the_block_is_lifted_if_a_write_after_the_pause_does_not_arrive() throws IOException {
         copyOutside(1);
-        letClockHurry();
         String missWrite = String.join(
                 "; ",
                 toMember("client kill type master"),

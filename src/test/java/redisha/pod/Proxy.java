@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import redisha.support.Await;
 
 /**
  * A running HAProxy as clients see it.
@@ -33,7 +34,7 @@ record Proxy(int port, int readOnlyPort, int healthPort, String password) {
         try {
             HttpURLConnection connection = (HttpURLConnection)
                     URI.create("http://127.0.0.1:" + healthPort + path).toURL().openConnection();
-            connection.setReadTimeout(5000);
+            connection.setReadTimeout(Await.millisForAnswer());
             int status = connection.getResponseCode();
             try (InputStream body = status == 200 ? connection.getInputStream() : connection.getErrorStream()) {
                 return status + " " + new String(body.readAllBytes(), UTF_8).strip();

@@ -7,9 +7,11 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import redisha.support.Await;
 import redisha.support.FreePorts;
@@ -17,8 +19,9 @@ import redisha.support.Programs;
 
 /**
  * What the tests of single scripts share: a release in which nothing runs but what a test starts, and a Redis outside it.
- * {@link DisabledChecksTest} calls their methods itself, several at a time, so those have no parameters and share nothing.
+ * Each member has a {@link ScriptClock}. {@link DisabledChecksTest} calls their methods itself, several at a time, so those have no parameters and share nothing.
  */
+@Tag("gate")
 abstract class ScriptChecks {
     static final String OUTSIDE = "127.0.0.20";
 
@@ -28,24 +31,26 @@ abstract class ScriptChecks {
     /** The texts that take the place of scripts, by their paths in templates/scripts. */
     Map<String, String> changed = Map.of();
 
+    final TestValues values = new TestValues().withSlowSentinels();
     Members members;
     final int outsidePort = FreePorts.next();
 
+    private final Map<Integer, ScriptClock> clocks = new HashMap<>();
     private final List<Process> outside = new ArrayList<>();
 
     /** Waits of whole seconds pass at once. */
-    void release(int replicas, String values) throws IOException {
-        members = new Members(
-                folder,
-                new TestValues()
-                        .withSlowSentinels()
-                        .with("{replicas: " + replicas + ", haproxy: {enabled: false}}")
-                        .with(values),
-                Shell.BUSYBOX);
+    void release(int replicas, String yaml) throws IOException {
+        values.with("{replicas: " + replicas + ", haproxy: {enabled: false}}").with(yaml);
+        members = new Members(folder, values, Shell.BUSYBOX);
         installChanges(members);
         for (int index : members.release().indexes()) {
+            clocks.put(index, new ScriptClock(members, index));
             before(index, "sleep", "case $1 in *.*) ;; *) exit 0 ;; esac");
         }
+    }
+
+    ScriptClock clock(int index) {
+        return clocks.get(index);
     }
 
     /** A test that makes a release itself, or gives it other files, calls this before it runs a script there. */

@@ -17,9 +17,6 @@ abstract class SideChecks extends ScriptChecks {
     static final String NO_LOGIN = "redisha-standby-waits";
     static final String REFUSES = "NOREPLICAS Not enough good replicas to write.";
 
-    /** Shell text after which each look at the clock takes a second, if the test has called {@link #letClockHurry}. */
-    static final String HURRY = ": >>/dev/shm/clock";
-
     /** One pass of the job that watches the other side of a source. */
     static final String WATCH = "sleep() { exit; }; await_change() { exit; }; (watch_other_side)";
 
@@ -33,10 +30,6 @@ abstract class SideChecks extends ScriptChecks {
                 "{redis: {config: {appendonly: 'no', hz: 100, repl-diskless-sync: 'no'}},"
                         + " standby: {enabled: true, host: %s, port: %d}}".formatted(OUTSIDE, outsidePort));
         init(0);
-        for (int index : members.release().indexes()) {
-            // No guard repeats a call that has missed its limit of one second on a busy machine.
-            before(index, "timeout", "if [ \"$1\" -lt 5 ]; then shift; set -- 5 \"$@\"; fi");
-        }
         if (!record.isEmpty()) {
             put("side", record);
         }
@@ -117,14 +110,6 @@ abstract class SideChecks extends ScriptChecks {
     /** Runs shell text before the first member calls redis-cli with arguments that match the pattern. */
     void beforeCall(String pattern, String text) throws IOException {
         before(0, "redis-cli", "case $* in " + pattern + ") { " + text + "; } </dev/null >/dev/null 2>&1 ;; esac");
-    }
-
-    void letClockHurry() throws IOException {
-        before(
-                0,
-                "date",
-                "if [ \"$1\" = +%s ] && [ -e /dev/shm/clock ]; then echo >>/dev/shm/clock;"
-                        + " echo $(($(real +%s) + $(wc -l </dev/shm/clock))); exit; fi");
     }
 
     /** A command to the first member, as shell text for {@link #before}. */

@@ -1,6 +1,7 @@
 package redisha.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static redisha.pod.ScriptClock.HURRY;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -100,8 +101,7 @@ class SourceChecksTest extends SideChecks {
         askOutside("CONFIG SET masteruser nobody masterauth wrong");
         askOutside("CLIENT KILL TYPE master");
         ask(0, "SET key missed");
-        letClockHurry();
-        guard(HURRY);
+        clock(0).hurry();
 
         assertStays(UNCONFIRMED);
 
@@ -111,7 +111,6 @@ class SourceChecksTest extends SideChecks {
     @Test
     void it_stays_with_its_clients_if_the_last_write_does_not_arrive() throws IOException {
         serveSuccessor(1);
-        letClockHurry();
         beforeLine("'client pause'*", missWrite());
 
         try (Wire client = new Wire(members.address(0), port())) {
@@ -126,7 +125,6 @@ class SourceChecksTest extends SideChecks {
         serveSuccessor(1);
         askOutside("CONFIG SET replica-read-only no");
         askOutside("RPUSH number 1");
-        letClockHurry();
         beforeLine(
                 "'client pause'*",
                 "%s; until %s | grep -q unexpected_error_replies:1; do sleep 0.01; done; %s"
@@ -138,7 +136,6 @@ class SourceChecksTest extends SideChecks {
     @Test
     void it_becomes_the_master_again_if_a_write_after_the_pause_does_not_arrive() throws IOException {
         serveSuccessor(1);
-        letClockHurry();
         beforeLine("'client kill'*", toMember("client unpause") + "; " + missWrite());
 
         assertStays(UNCONFIRMED);

@@ -11,10 +11,10 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.Set;
+import redisha.support.Await;
 
 /** One connection that speaks Redis's protocol. */
 final class Wire implements AutoCloseable {
-    private static final int PATIENCE = 5000;
     private static final Set<String> READING = Set.of("GET", "EXISTS", "DBSIZE", "LRANGE", "ROLE", "INFO");
 
     /** Three Sentinels and a guard may give the same order at the same moment. */
@@ -24,8 +24,8 @@ final class Wire implements AutoCloseable {
     private final InputStream in;
 
     Wire(String host, int port) throws IOException {
-        socket.setSoTimeout(PATIENCE);
-        socket.connect(new InetSocketAddress(host, port), PATIENCE);
+        socket.setSoTimeout(Await.millisForAnswer());
+        socket.connect(new InetSocketAddress(host, port), Await.millisForAnswer());
         in = new BufferedInputStream(socket.getInputStream());
     }
 

@@ -17,9 +17,15 @@ public final class Await {
             work -> Thread.ofPlatform().daemon().start(work);
 
     private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final int ANSWER_MILLIS = 5000;
     private static final long STEP_MILLIS = 50;
 
     private Await() {}
+
+    /** The limit of one call to a server. The gate never takes a slow answer for none, so its limit only ends a hang. */
+    public static int millisForAnswer() {
+        return SuiteRules.isInGate() ? (int) LIMIT.toMillis() : ANSWER_MILLIS;
+    }
 
     /** Waits for a value. For a yes or no, use {@link #until}. */
     public static void seen(Object expected, Supplier<?> sight) {

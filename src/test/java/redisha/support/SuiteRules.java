@@ -14,9 +14,16 @@ import org.junit.jupiter.api.extension.PreInterruptContext;
  */
 public final class SuiteRules implements ExecutionCondition, PreInterruptCallback {
     private static final Set<String> TAGS_WITH_PROGRAMS = Set.of("servers", "cluster");
+    private static final Set<String> TAGS_OF_GATE = Set.of("gate", "story");
 
     /** A JVM runs one test at a time. In a JVM that a test has started, this stays false. */
     private static volatile boolean quick;
+
+    private static volatile boolean inGate;
+
+    static boolean isInGate() {
+        return inGate;
+    }
 
     /** Fails in a test of the quick suite, even on a machine that has the program. */
     static void mayRun(String program) {
@@ -30,6 +37,7 @@ public final class SuiteRules implements ExecutionCondition, PreInterruptCallbac
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
         quick = Collections.disjoint(context.getTags(), TAGS_WITH_PROGRAMS);
+        inGate = !Collections.disjoint(context.getTags(), TAGS_OF_GATE);
         return ConditionEvaluationResult.enabled("every test runs");
     }
 
