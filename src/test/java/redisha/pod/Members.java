@@ -153,6 +153,13 @@ final class Members implements AutoCloseable {
         system("touch", volume.toString());
     }
 
+    /** What a pod does not inherit from the one before. */
+    void emptyPodVolumes(int index) {
+        delete(data(index).resolve("conf"));
+        data(index).resolve("conf").toFile().mkdir();
+        newState(index);
+    }
+
     private void newState(int index) {
         Path state = home(index).resolve("run/redisha/state");
         delete(state);
@@ -265,9 +272,7 @@ final class Members implements AutoCloseable {
         Map<Integer, Process> inits = new LinkedHashMap<>();
         for (int index : indexes) {
             Stream.of("init", "guard", "redis", "sentinel").forEach(kind -> setAside(log(kind, index)));
-            delete(data(index).resolve("conf"));
-            data(index).resolve("conf").toFile().mkdir();
-            newState(index);
+            emptyPodVolumes(index);
             inits.put(index, launch(index, script(index, "readonly-config/init.sh"), log("init", index)));
         }
         inits.forEach((index, init) -> {
@@ -312,6 +317,12 @@ final class Members implements AutoCloseable {
     void redisAlone(int index) {
         startContainer("redis", index, List.of("redis-server", home(index) + "/readonly-config/redis.conf"));
         Await.seen("PONG", () -> askRedis(index, "PING"));
+    }
+
+    /** The same with another configuration, which may refuse the logins of this class. */
+    void redisAlone(int index, Path conf) {
+        startContainer("redis", index, List.of("redis-server", conf.toString()));
+        Await.until("Redis answers", () -> askRedis(index, "PING").matches("PONG|NOAUTH.*"));
     }
 
     /** The guard may end Sentinel at any time, to give it another configuration. It then starts again, as under a kubelet. */
