@@ -116,7 +116,11 @@ follow_login() {
         write_login "$1" "$(user_for "$(decide_access "$1" question=goal)")" next
     fi
     if [ "$(cat "$STATE/$1.next")" = "$(cat "$STATE/$1.login")" ]; then return 0; fi
-    case $(ask_as "$1" "$STATE/$1.next" localhost ping) in refused | '') return 1 ;; esac
+    # A Redis that is down gets its users when it starts. Sentinel starts with those of its file, which only the old login can change.
+    case $1:$(ask_as "$1" "$STATE/$1.next" localhost ping) in
+        sentinel:PONG) ;;
+        sentinel:* | redis:refused | redis:) return 1 ;;
+    esac
     # Its own Sentinel needs a login that this Redis accepts, whatever the others do.
     if [ "$(ask_as "$1" "$STATE/$1.login" localhost ping)" != refused ]; then
         for peer in $2; do
