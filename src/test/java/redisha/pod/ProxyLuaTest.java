@@ -6,16 +6,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redisha.support.Programs;
 
-/** The Lua of HAProxy without HAProxy. */
+/** The Lua of HAProxy without HAProxy, on a clock that only the cases move. */
 @Tag("servers")
+@Tag("gate")
 class ProxyLuaTest {
-    private static final String CASES = "src/test/resources/proxy-decisions.lua";
+    private static final String CASES = "src/test/resources/proxy";
 
-    @Test
-    void each_case_gets_its_verdict() throws Exception {
-        assertThat(said("lua5.3", CASES)).matches("[1-9]\\d* cases, 0 failures\n");
+    @ParameterizedTest
+    @ValueSource(strings = {"decisions", "routing", "secrets"})
+    void each_case_passes(String name) throws Exception {
+        assertThat(said("lua5.3", CASES + "/" + name + ".lua")).matches("[1-9]\\d* cases, 0 failures\n");
     }
 
     @Test
