@@ -208,6 +208,10 @@ public final class MockCluster implements AutoCloseable {
         }
         ObjectNode body = Models.JSON.unmarshal(request.getUtf8Body(), ObjectNode.class);
         if (request.getMethod().equals("POST")) {
+            if (body.at("/metadata/generateName").isString()) {
+                body.withObject("/metadata")
+                        .put("name", body.at("/metadata/generateName").asString() + "x");
+            }
             String created = path + "/" + body.at("/metadata/name").asString();
             return objects.containsKey(created) ? status(409) : json(store(created, body));
         }

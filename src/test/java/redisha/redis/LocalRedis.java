@@ -47,7 +47,7 @@ public final class LocalRedis implements AutoCloseable {
             process = new ProcessBuilder(Programs.path("redis-server").toString(), "./redis.conf")
                     .directory(folder.toFile())
                     .redirectErrorStream(true)
-                    .redirectOutput(folder.resolve("log").toFile())
+                    .redirectOutput(folder.resolve("redis.log").toFile())
                     .start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
