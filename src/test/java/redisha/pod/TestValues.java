@@ -17,6 +17,9 @@ import redisha.yaml.YamlReader;
 
 /** Values as users write them: a release of three members with a proxy that react fast, and what a test lays over it. */
 final class TestValues {
+    static final String SLOW_SENTINELS =
+            "sentinel: {config: {down-after-milliseconds: 600000, failover-timeout: 600000}}";
+
     private static final ValuesSchema SCHEMA = ValuesSchema.load();
     private static final Target TARGET = new Target("cache", "prod", KubeVersion.NEWEST, Set.of());
     private static final String FAST =
@@ -65,7 +68,7 @@ final class TestValues {
 
     /** Sentinel finds no failure and corrects no role, so that what happens is the work of the guards. */
     TestValues withSlowSentinels() {
-        return with("sentinel: {config: {down-after-milliseconds: 600000, failover-timeout: 600000}}");
+        return with(SLOW_SENTINELS);
     }
 
     TestValues withRedisPassword() {
