@@ -23,13 +23,13 @@
     <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
     <!-- Without the profile of a suite, all tests run that need no Kubernetes cluster. CONTRIBUTING.md describes the suites. -->
     <excludedGroups>cluster</excludedGroups>
-    <!-- Many tests wait for real servers, so two classes run at a time. -->
+    <!-- Two classes run at a time. Each needs up to a processor, and FreePorts has ranges for at most 4. -->
     <forkCount>2</forkCount>
     <!-- How many cases property tests try: see Cases.java. -->
     <cases>full</cases>
     <!-- The last tier of the JIT compiler. Its optimising tier, 4, costs a short run more time than it saves. -->
     <tests.jit>4</tests.jit>
-    <!-- The folder in target for the reports of the tests. Runs side by side need one each. -->
+    <!-- The folder in target for the reports of the tests. Each stage of .ci/run has its own. -->
     <reports>surefire-reports</reports>
     <lint.phase>validate</lint.phase>
 
@@ -270,8 +270,6 @@
           <argLine>--enable-native-access=ALL-UNNAMED -Djna.encoding=UTF-8 -Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=${tests.jit} -Dcases=${cases} -Dredisha.fork=${surefire.forkNumber}</argLine>
           <failIfNoTests>true</failIfNoTests>
           <reportsDirectory>${project.build.directory}/${reports}</reportsDirectory>
-          <!-- Surefire deletes this folder at its end. -->
-          <tempDir>${reports}-temporary</tempDir>
           <environmentVariables>
             <!-- Helm and kubectl then collect their garbage less often, which saves a fifth of a rendering's processor time. -->
             <GOGC>400</GOGC>
@@ -536,7 +534,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- -Dbuilt takes the classes in target as they are, so that several runs of Maven can use them at the same time. -->
+    <!-- -Dbuilt takes the classes in target as they are, and neither lints nor compiles. -->
     <profile>
       <id>built</id>
       <activation>
@@ -605,10 +603,6 @@
       <id>servers</id>
       <properties>
         <groups>(servers | slow | cases) &amp; !cluster &amp; !on-demand</groups>
-        <!-- The tests of the pod scripts need up to a processor each, and miss time limits with less. At most 4: see FreePorts. -->
-        <pod.forks>2</pod.forks>
-        <skip.pod>false</skip.pod>
-        <skip.others>false</skip.others>
       </properties>
       <build>
         <plugins>
@@ -618,31 +612,6 @@
               <!-- In this order no long class starts last. -->
               <runOrder>reversealphabetical</runOrder>
             </configuration>
-            <executions>
-              <execution>
-                <id>default-test</id>
-                <configuration>
-                  <skip>${skip.others}</skip>
-                  <excludes>
-                    <exclude>redisha/pod/**</exclude>
-                    <exclude>**/*$*</exclude>
-                  </excludes>
-                </configuration>
-              </execution>
-              <execution>
-                <id>pod</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <includes>
-                    <include>redisha/pod/**/*Test.java</include>
-                  </includes>
-                  <forkCount>${pod.forks}</forkCount>
-                  <skip>${skip.pod}</skip>
-                </configuration>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>

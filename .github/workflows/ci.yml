@@ -1,4 +1,4 @@
-# Every change: the official images and the three suites, that of the cluster on kind. Every release and every night: the long scenarios too.
+# Every change: the gate and the official images. Every release and every night: the whole suite too, with kind as its cluster.
 name: CI
 on:
   push:
@@ -8,20 +8,18 @@ on:
     - cron: '17 2 * * *'
   workflow_dispatch:
     inputs:
-      long:
-        description: Also run the long scenarios
+      whole:
+        description: Also run the whole suite
         type: boolean
         default: true
   workflow_call:
     inputs:
-      long:
-        description: Also run the long scenarios
+      whole:
+        description: Also run the whole suite
         type: boolean
         required: true
 permissions:
   contents: read
-env:
-  LONG: ${{ github.event_name == 'schedule' || inputs.long == true }}
 defaults:
   run:
     shell: bash
@@ -51,37 +49,52 @@ jobs:
             kubectl -n "$namespace" describe pods
             kubectl -n "$namespace" logs -l release --all-containers --prefix --tail=200 --ignore-errors
           done
-  quick:
+  gate:
     runs-on: ubuntu-24.04
-    timeout-minutes: 20
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
       - uses: ./.github/java
         with: {cache: maven}
-      - run: ./verify
-  servers:
-    strategy:
-      fail-fast: false
-      matrix:
-        include:
-          - {part: scripts, skip: others, without: cluster}
-          - {part: programs, skip: pod, without: '!servers'}
-          - {part: slow, skip: pod, without: servers}
-    name: servers, ${{ matrix.part }}
-    runs-on: ubuntu-24.04
-    timeout-minutes: 180
-    steps:
-      - uses: actions/checkout@v5
-      - uses: ./.github/java
-        with: {cache: maven}
-      - if: env.LONG == 'false'
-        run: .github/verify-as-root servers -Dskip.${{ matrix.skip }} '-DexcludedGroups=long,${{ matrix.without }}' -Dcases=some "-Drotation=$(git rev-parse 'HEAD^{tree}')"
-      - if: env.LONG == 'true'
-        run: .github/verify-as-root servers -Dskip.${{ matrix.skip }} '-DexcludedGroups=${{ matrix.without }}' -Dhandover.every=true -Dmove.every=true
+      - uses: mamba-org/setup-micromamba@v2
+      - run: .github/as-root .ci/run
       - if: failure()
         uses: actions/upload-artifact@v6
         with:
-          name: logs-of-servers-${{ matrix.part }}
+          name: logs-of-gate
+          path: target/failures/
+          if-no-files-found: ignore
+  parts:
+    if: github.event_name == 'schedule' || inputs.whole
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@v5
+      # The part contract needs files that are not in this repository.
+      - id: list
+        run: echo "names=$(.ci/run --parts | grep -vx contract | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
+  whole:
+    needs: parts
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(needs.parts.outputs.names) }}
+    name: whole suite, ${{ matrix.part }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+      - uses: ./.github/java
+        with: {cache: maven}
+      - if: startsWith(matrix.part, 'cluster-')
+        run: kind create cluster --wait 3m --config .github/kind.yaml
+      - run: .github/as-root .ci/run ${{ matrix.part }}
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: logs-of-${{ matrix.part }}
           path: target/failures/
           if-no-files-found: ignore
   new-seeds:
@@ -94,28 +107,16 @@ jobs:
       - uses: ./.github/java
         with: {cache: maven}
       # Fails for an erased copy, a false report after ordinary events, and too many older winners or other false reports (docs/internals/copies.md).
-      - run: .github/verify-as-root -Dtest=SimulatorTest -Dsteps=5000000 "-Dseed=${GITHUB_RUN_NUMBER}00000"
+      - run: .github/as-root ./verify -Dtest=SimulatorTest -Dsteps=5000000 "-Dseed=${GITHUB_RUN_NUMBER}00000"
       - if: ${{ !cancelled() }}
-        run: .github/verify-as-root servers -Dtest=RandomDrillTest "-Dseed=${GITHUB_RUN_NUMBER}0"
+        run: .github/as-root ./verify servers -Dtest=RandomDrillTest "-Dseed=${GITHUB_RUN_NUMBER}0"
       - if: ${{ !cancelled() }}
-        run: .github/verify-as-root servers '-Dtest=PairEventsTest#*every_event' "-Dseed=${GITHUB_RUN_NUMBER}00"
+        run: .github/as-root ./verify servers '-Dtest=PairEventsTest#*every_event' "-Dseed=${GITHUB_RUN_NUMBER}00"
       - if: ${{ !cancelled() }}
-        run: .github/verify-as-root servers '-Dtest=PairComparisonTest#a_random_story' "-Dseed=${GITHUB_RUN_NUMBER}00"
+        run: .github/as-root ./verify servers '-Dtest=PairComparisonTest#a_random_story' "-Dseed=${GITHUB_RUN_NUMBER}00"
       - if: failure()
         uses: actions/upload-artifact@v6
         with:
           name: logs-of-new-seeds
           path: target/failures/
           if-no-files-found: ignore
-  cluster:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 300
-    steps:
-      - uses: actions/checkout@v5
-      - uses: ./.github/java
-        with: {cache: maven}
-      - run: kind create cluster --wait 3m --config .github/kind.yaml
-      - if: env.LONG == 'false'
-        run: .github/verify-as-root cluster -DexcludedGroups=long
-      - if: env.LONG == 'true'
-        run: .github/verify-as-root cluster

@@ -12,7 +12,7 @@ jobs:
   tests:
     uses: ./.github/workflows/ci.yml
     with:
-      long: true
+      whole: true
   # Each archive is made where it will run, since its Java has to start once.
   build:
     strategy:

@@ -15,7 +15,6 @@ import tools.jackson.databind.JsonNode;
 
 /** A change that {@code capacity} proposes says what it costs, and what it is for. */
 @Tag("slow")
-@Tag("background")
 class AdviceCostsTest {
     private static final String QUOTA = "{kind: ResourceQuota, metadata: {name: q}, spec: {hard: {%s}}}";
     private static final String MEMORY = QUOTA.formatted("limits.memory: 8Gi");

@@ -36,7 +36,6 @@ import tools.jackson.databind.JsonNode;
  */
 @Tag("cases")
 @Tag("slow")
-@Tag("background")
 class FollowedAdviceTest {
     /** Advice that says what it gives up may bring the finding about just that. */
     private static final Map<String, String> STATED_COSTS = Map.of("ha/too-few-members", "nothing takes over");
@@ -83,7 +82,7 @@ class FollowedAdviceTest {
 
     @Test
     void the_remedy_of_a_check_of_values_ends_its_finding() throws IOException {
-        for (CheckCase check : Cases.rotatingSample(20, CheckCase.all())) {
+        for (CheckCase check : Cases.sample(20, CheckCase.all())) {
             follow(
                     check.id().replace("values/", ""),
                     new GivenValuesFile(check.breaks()),
@@ -99,7 +98,7 @@ class FollowedAdviceTest {
         for (Reason reason : Reason.values()) {
             GivenCluster.cases(reason).forEach(each -> cases.add(Map.entry(reason, each)));
         }
-        for (Map.Entry<Reason, JsonNode> each : Cases.rotatingSample(6, cases)) {
+        for (Map.Entry<Reason, JsonNode> each : Cases.sample(6, cases)) {
             follow(each.getKey().name(), GivenCluster.of(each.getValue(), folder), Optional.empty());
         }
 

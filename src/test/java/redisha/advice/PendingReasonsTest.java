@@ -20,7 +20,6 @@ import tools.jackson.databind.JsonNode;
 
 /** Each reason for which {@code capacity} says Pending comes with a step. A reason without a case fails. */
 @Tag("slow")
-@Tag("background")
 class PendingReasonsTest {
     private static final String QUOTA =
             "{kind: ResourceQuota, metadata: {name: q}, spec: {hard: {%s}}, status: {used: {%s}}}";

@@ -30,7 +30,6 @@ import tools.jackson.databind.node.ObjectNode;
  * They fire at once here; {@link AlertsTest} checks how long each one waits.
  */
 @Tag("servers")
-@Tag("long")
 class AlertsInPrometheusTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 

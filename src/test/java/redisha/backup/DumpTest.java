@@ -27,6 +27,7 @@ import redisha.support.Programs;
 
 /** Dumps of a real Redis, as they are streamed and checked. */
 @Tag("servers")
+@Tag("gate")
 class DumpTest {
     private final Random random = new Random(7);
 

@@ -69,7 +69,6 @@ class BenchTest {
 
     @Test
     @Tag("slow")
-    @Tag("long")
     void run_measures_the_three_main_commands() throws Exception {
         assertThat(resultOf(Map.of("PAIRS", "1"), "run", "1").lines())
                 .filteredOn(row -> row.matches("\\|[^|]+\\| \\d+ ms .*"))
@@ -79,7 +78,6 @@ class BenchTest {
 
     @Test
     @Tag("slow")
-    @Tag("long")
     void run_start_measures_a_rendering() throws Exception {
         assertThat(resultOf(Map.of(), "run-start", "1"))
                 .containsPattern("\\| render.* says hello \\| \\d+ ms \\| \\d+ ms \\|");
@@ -87,7 +85,6 @@ class BenchTest {
 
     @Test
     @Tag("slow")
-    @Tag("long")
     void run_cluster_reads_a_cluster_and_asks_it() throws Exception {
         assertThat(resultOf(Map.of(), "run-cluster", "5")).containsPattern("\\| 5 \\| \\d+ \\|.* s \\|");
     }
@@ -104,7 +101,6 @@ class BenchTest {
 
     @Test
     @Tag("servers")
-    @Tag("long")
     void proxy_measures_requests_through_haproxy() throws Exception {
         assertThat(resultOf(Map.of("PAIRS", "1", "REQUESTS", "2000", "IDLE", "1"), "proxy"))
                 .containsPattern("\\| as rendered \\| [1-9]\\d* \\| [1-9]\\d* \\|");
@@ -113,7 +109,6 @@ class BenchTest {
     /** With the shortest scenario. Whether the release keeps its promises is the subject of other tests. */
     @Test
     @Tag("servers")
-    @Tag("long")
     void random_runs_the_drill_of_a_seed() throws Exception {
         Checkout.Outcome outcome = run(Map.of("SCENARIO", "planned"), "random", "1");
 

@@ -139,8 +139,8 @@ class DistTest {
         assertThat(strings(map(jobs.get("publish")).get("needs"))).contains("tests", "build");
         assertThat(Path.of(map(jobs.get("tests")).get("uses").toString()))
                 .content()
-                .contains("workflow_call:", "./verify");
-        assertThat(map(map(jobs.get("tests")).get("with"))).containsEntry("long", true);
+                .contains("workflow_call:", ".ci/run");
+        assertThat(map(map(jobs.get("tests")).get("with"))).containsEntry("whole", true);
     }
 
     @Test

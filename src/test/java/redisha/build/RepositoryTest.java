@@ -76,6 +76,7 @@ public class RepositoryTest {
 
     @Test
     @Tag("servers")
+    @Tag("gate")
     void scripts_are_executable_and_clean_under_shellcheck() throws Exception {
         List<Path> scripts = scripts("#!/bin/sh\n", "#!/usr/bin/env bash\n");
 
@@ -87,6 +88,7 @@ public class RepositoryTest {
     @ParameterizedTest
     @ValueSource(strings = {"dash", "busybox"})
     @Tag("servers")
+    @Tag("gate")
     void posix_scripts_are_read_by_small_shells(String shell) throws Exception {
         String program = Programs.path(shell).toString();
 

@@ -71,7 +71,7 @@ class TestCodeTest {
         }
 
         private static boolean runsInFull(Class<?> type) {
-            return hasTag(type, "servers")
+            return hasTag(type, "servers") && !hasTag(type, "gate")
                     || hasTag(type, "cases")
                     || Stream.of(type.getDeclaredMethods()).anyMatch(method -> hasTag(method, "cases"));
         }

@@ -14,7 +14,6 @@ import redisha.support.Cases;
 /** What holds in a thousand clusters of chance; the seed is the number of the case. */
 @Tag("cases")
 @Tag("slow")
-@Tag("background")
 class CapacityPropertiesTest {
     private static final int CASES = Cases.of(200, 1000);
 

@@ -29,7 +29,6 @@ import redisha.yaml.JsonWriter;
  * The real Helm renders from one chart what redisha renders from the same values. {@code -Dtrees=1000} tries more random
  * values, and {@code -Dhelm=helm4} takes that program instead of the library.
  */
-@Tag("background")
 class ChartEqualsRenderingTest {
     /** A release name, one with the chart's name in it, and one as long as there is room for. */
     private static final List<String> RELEASES =
@@ -143,7 +142,6 @@ class ChartEqualsRenderingTest {
 
     /** Only the programs can be told what a cluster offers. They are installed where the cluster tests run. */
     @Tag("cluster")
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("redisha.incluster.ClusterTest#helms")
     void with_each_helm_program_and_more_apis(String helm) throws IOException {
@@ -168,11 +166,11 @@ class ChartEqualsRenderingTest {
     }
 
     static List<Given> ours() throws IOException {
-        return Cases.rotatingSample(10, given().toList());
+        return Cases.sample(10, given().toList());
     }
 
     static List<Given> someGiven() throws IOException {
-        return Cases.rotatingSample(2, given().toList());
+        return Cases.sample(2, given().toList());
     }
 
     static Stream<Given> afterTheProfile() throws IOException {

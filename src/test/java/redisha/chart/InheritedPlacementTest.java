@@ -13,7 +13,6 @@ import tools.jackson.databind.JsonNode;
 
 /** What the other pods take of the members' placement, with {@code render} and with Helm. */
 @Tag("slow")
-@Tag("background")
 class InheritedPlacementTest extends Upgrades {
     private static final String TOLERATES = "tolerations: [{key: members, operator: Exists}]\n";
     private static final String POD = "/spec/template/spec";

@@ -21,7 +21,6 @@ import redisha.model.KubeVersion;
 
 /** What the real Helm takes at the install, and what it refuses. */
 @Tag("slow")
-@Tag("background")
 class InstallValuesTest {
     private static final Given DEFAULTS = Given.profile("recommended");
 

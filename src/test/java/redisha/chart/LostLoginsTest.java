@@ -23,6 +23,7 @@ import redisha.yaml.JsonWriter;
 
 /** The warnings and the signals to the pods when logins change. {@link UpdatesTest} has the refusals. */
 @Tag("slow")
+@Tag("gate")
 class LostLoginsTest {
     private static final String SET = "StatefulSet/cache-redis-ha-server";
     static final Map<String, String> WORDS = Map.of(

@@ -37,7 +37,6 @@ import redisha.values.ValuesSchema;
  */
 @Tag("cases")
 @Tag("slow")
-@Tag("background")
 class MistakesInBothWaysTest {
     private static final Path SETTINGS = Path.of("src/test/resources/settings");
     private static final Pattern ID = Pattern.compile("(?m)\\[([a-z/-]+)]$");
@@ -154,7 +153,7 @@ class MistakesInBothWaysTest {
                         all.add("{image: {tag: 7.0.15}, %s: {config: {%s: '%s'}}}".formatted((Object[]) words)));
         all.add(Files.readString(Path.of("src/test/resources/golden/render/contradictions/values.yaml")));
         List<Pair> pairs = new ArrayList<>();
-        for (String values : Cases.rotatingSample(all.size() / 10, all)) {
+        for (String values : Cases.sample(all.size() / 10, all)) {
             pairs.addAll(verdicts("recommended", values));
         }
 
@@ -162,7 +161,6 @@ class MistakesInBothWaysTest {
     }
 
     @Test
-    @Tag("long")
     void no_mistake_breaks_a_template_when_all_checks_are_ignored() throws IOException {
         String ignored = FACTS.ids().stream()
                 .map(id -> id + ": a test")
@@ -171,7 +169,7 @@ class MistakesInBothWaysTest {
                 .filter(line -> line.startsWith("error") && !line.contains("ignoreChecks"))
                 .toList();
         List<Pair> pairs = new ArrayList<>();
-        for (String error : Cases.rotatingSample(errors.size() / 12, errors)) {
+        for (String error : Cases.sample(errors.size() / 12, errors)) {
             pairs.addAll(verdicts("recommended", values(error) + ignored));
         }
 
@@ -194,7 +192,6 @@ class MistakesInBothWaysTest {
 
     /** A branch is known by its words: each text of several words in a call of a rule. */
     @Test
-    @Tag("long")
     void every_branch_of_a_rule_in_the_chart_has_a_case() throws IOException {
         String rules = Templates.source("checks/rules.ftl") + Templates.source("checks/kubernetes.ftl");
         StringBuilder said = new StringBuilder();
@@ -225,7 +222,7 @@ class MistakesInBothWaysTest {
     }
 
     static List<CheckCase> checkCases() throws IOException {
-        return Cases.rotatingSample(4, CheckCase.all());
+        return Cases.sample(4, CheckCase.all());
     }
 
     @ParameterizedTest

@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The safe defaults hold for a new release. Helm and {@code --from} do not let them change an installed one. */
 @Tag("slow")
-@Tag("background")
+@Tag("gate")
 class NewDefaultsTest extends Upgrades {
     private static final String LIMIT = "resources: {limits: {memory: 1Gi}}";
     private static final String PUBLIC = "haproxy: {service: {type: LoadBalancer}}";

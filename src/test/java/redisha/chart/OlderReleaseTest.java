@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Helm and {@code --from} refuse to update pods of redisha that are older than 1.10.0, and no others. */
 @Tag("slow")
-@Tag("background")
+@Tag("gate")
 class OlderReleaseTest extends Upgrades {
     /** An empty version stands for a StatefulSet without the annotation. Old pods have none of today's variables. */
     @ParameterizedTest

@@ -34,6 +34,7 @@ import redisha.yaml.YamlWriter;
 
 /** A release changes to this chart with its own values: the upgrade keeps what must stay, and a value chooses profiles. */
 @Tag("slow")
+@Tag("gate")
 class SwitchTest {
     private static final String TLS = "auth: false, redis: {port: 0, tlsPort: 6385, tlsReplication: true},"
             + " sentinel: {tlsPort: 26385, tlsReplication: true}, tls: {secretName: certs}";

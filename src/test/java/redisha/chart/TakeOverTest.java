@@ -28,6 +28,7 @@ import redisha.yaml.YamlWriter;
 
 /** What Helm makes of a chart, before the judges of redisha: by itself, and over a release of the redis-ha chart. */
 @Tag("slow")
+@Tag("gate")
 class TakeOverTest {
     private static final String SCENARIOS = "src/test/resources/scenarios/";
     private static final Given SINGLE = Given.profile("single");
@@ -56,7 +57,7 @@ class TakeOverTest {
 
     /** A sample is enough, since other tests validate each rendering and hold the chart equal to it. */
     static List<Given> sound() throws IOException {
-        return Cases.rotatingSample(
+        return Cases.sample(
                 1,
                 ChartEqualsRenderingTest.given()
                         .filter(given -> !given.equals(SINGLE))

@@ -22,6 +22,7 @@ import redisha.command.Main;
 
 /** Values that worked with an earlier version still work, or {@code render} and the chart say what to write now. */
 @Tag("slow")
+@Tag("gate")
 class UpdatedValuesTest {
     @TempDir
     private static Path folder;

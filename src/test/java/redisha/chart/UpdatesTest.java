@@ -16,14 +16,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import redisha.support.Cases;
 import redisha.support.CommandRun;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code helm upgrade}, {@code render --from} and {@code validate --from} get each update of {@code settings/updates.txt}. */
-@Tag("cases")
-@Tag("background")
+@Tag("slow")
+@Tag("gate")
 class UpdatesTest extends Upgrades {
     private static final String RULES =
             "--only api/stateful-set-field-changed --only ha/image-cannot-read-data --only ha/change-splits-members";
@@ -61,12 +60,10 @@ class UpdatesTest extends Upgrades {
     private record Answer(int exitCode, String errors) {}
 
     static List<Arguments> updates() throws IOException {
-        return Cases.sample(
-                4,
-                Files.readAllLines(Path.of("src/test/resources/settings/updates.txt")).stream()
-                        .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-                        .map(line -> Arguments.of((Object[]) line.split(" *\\| *", -1)))
-                        .toList());
+        return Files.readAllLines(Path.of("src/test/resources/settings/updates.txt")).stream()
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .map(line -> Arguments.of((Object[]) line.split(" *\\| *", -1)))
+                .toList();
     }
 
     @ParameterizedTest(name = "{0}: {3} to {4}")

@@ -29,7 +29,6 @@ import redisha.values.ValuesSchema;
 /** The chart and {@code render} say the same about an unknown key or a value of the wrong form, and they say how to fix it. */
 @Tag("cases")
 @Tag("slow")
-@Tag("background")
 class WrongValuesTest {
     private static final Pattern MEANT = Pattern.compile("Did you mean '(?:.*?\\.)?([^.']+)'");
     private static final List<Key> KEYS = ValuesSchema.load().keys();

@@ -24,6 +24,7 @@ import redisha.support.GoldenFile;
 
 /** What the user wrote has its effect, or gets a message with its place. */
 @Tag("slow")
+@Tag("gate")
 class MistakesInValuesTest {
     private static final Path CASES = Path.of("src/test/resources/settings/mistakes.txt");
 

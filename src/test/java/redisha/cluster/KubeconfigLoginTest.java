@@ -40,6 +40,7 @@ import redisha.redis.RedisAccess;
 
 /** What an API server with TLS receives for each setting of a kubeconfig. It rejects the token {@code expired}. */
 @Tag("slow")
+@Tag("gate")
 class KubeconfigLoginTest {
     private static final String PLUGIN = "exec: {apiVersion: client.authentication.k8s.io/v1, command: ./login%s}";
     private static final String TRUST = "certificate-authority: ca.crt";

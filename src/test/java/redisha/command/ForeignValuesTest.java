@@ -29,7 +29,6 @@ import redisha.yaml.YamlWriter;
  * what redisha makes of each and says about it. {@code -Dgolden.update=true} writes it anew.
  */
 @Tag("slow")
-@Tag("background")
 class ForeignValuesTest {
     private static final Path FOLDER = Path.of("src/test/resources/foreign");
 
@@ -55,7 +54,7 @@ class ForeignValuesTest {
             List<Path> all = files.filter(each -> each.toString().endsWith(".yaml"))
                     .sorted()
                     .toList();
-            for (Path file : Cases.rotatingSample(5, all)) {
+            for (Path file : Cases.sample(5, all)) {
                 boolean refused =
                         CommandRun.of("", "render", "--no-validate", "-f", file).exitCode() == 2;
                 List<CommandRun> runs = List.of(

@@ -32,7 +32,7 @@ import redisha.yaml.YamlReader;
 /** However an input is damaged, the password in it reaches no message and no report. */
 @Tag("cases")
 @Tag("slow")
-@Tag("background")
+@Tag("gate")
 class PlantedPasswordsTest {
     /** It is also a valid name, so nothing but its place tells that it is a password. */
     private static final String MARK = "zq7marker4kx";

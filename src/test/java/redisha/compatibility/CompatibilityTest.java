@@ -30,7 +30,6 @@ import redisha.support.Cases;
 
 /** The two promises of docs/upgrade.md, against what the released versions answered. */
 @Tag("cases")
-@Tag("background")
 class CompatibilityTest {
     /** By command line; most versions have recorded the same ones. */
     private static final Map<String, Set<String>> FACTS_OF_TODAY = new HashMap<>();

@@ -18,6 +18,7 @@ import redisha.support.Sandbox.Shell;
 
 /** The chart's defects in its scripts, by the ids of src/test/defects.md; where it matters the scripts run. */
 @Tag("servers")
+@Tag("gate")
 class DefectsInScriptsTest {
     private static final String REDIS = "StatefulSet/redis-ha-server";
 

@@ -27,7 +27,6 @@ class RandomDrillTest {
     }
 
     @Test
-    @Tag("long")
     void so_it_does_when_a_master_wakes_up_during_the_election() throws IOException, InterruptedException {
         assertKept(11, "");
     }
@@ -35,14 +34,12 @@ class RandomDrillTest {
     /** 61177: a replica rejects a command, and the master hands over. 17181: a Service leads to another release. */
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {61177, 17181})
-    @Tag("long")
     void its_members_end_with_the_same_data_and_follow_no_stranger(int seed) throws IOException, InterruptedException {
         assertKept(seed, "");
     }
 
     /** A hand-over, a cut and a crash. */
     @Test
-    @Tag("long")
     void so_it_does_with_passwords_and_tls() throws IOException, InterruptedException {
         assertKept(33, TLS);
     }

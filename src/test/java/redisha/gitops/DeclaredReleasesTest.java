@@ -25,7 +25,6 @@ import redisha.yaml.YamlReader;
 
 /** redisha as a step of CI: it checks the releases that files declare, and reports in every format. */
 @Tag("slow")
-@Tag("background")
 class DeclaredReleasesTest {
     private static final String RELEASE =
             """

@@ -18,7 +18,6 @@ import redisha.support.Namespace;
 
 /** Backups and restores in a real cluster, which needs the image of rclone. {@code rclone serve s3} is the store. */
 @Tag("cluster")
-@Tag("long")
 class BackupClusterTest {
     private static final int MANY = 200_000;
     private static final int FEW = 5000;

@@ -112,7 +112,6 @@ public class ClusterTest {
     }
 
     @Test
-    @Tag("long")
     void another_member_takes_over_with_the_profile_redis_ha() {
         try (Namespace namespace = Namespace.create()) {
             String values = " --profile redis-ha --set haproxy.enabled=true --no-validate";
@@ -168,7 +167,6 @@ public class ClusterTest {
 
     /** The next test shows this too. */
     @Test
-    @Tag("long")
     void data_is_kept_when_all_members_stop_and_start() {
         awaitWrite(release, "kept yes");
 
@@ -200,7 +198,6 @@ public class ClusterTest {
 
     /** Every drill counts the processes that probes leave behind; this does it under a kubelet. */
     @Test
-    @Tag("long")
     void an_hour_of_probes_leaves_no_process_behind() {
         String pod = "redis-ha-server-0";
         Map<String, Integer> before = new LinkedHashMap<>();

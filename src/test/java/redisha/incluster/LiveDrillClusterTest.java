@@ -68,7 +68,6 @@ class LiveDrillClusterTest {
     }
 
     @Test
-    @Tag("long")
     void a_deleted_master_hands_over_without_losing_a_write(@TempDir Path folder) throws IOException {
         redisha(
                 0,
@@ -88,7 +87,6 @@ class LiveDrillClusterTest {
                 .contains("its pod is deleted", "+switch-master", "bk_redis_master", "SuccessfulCreate");
     }
 
-    @Tag("long")
     @Test
     void ctrl_c_opens_the_node_again_and_removes_the_writer(@TempDir Path folder) throws Exception {
         Path errors = folder.resolve("errors");
@@ -115,7 +113,6 @@ class LiveDrillClusterTest {
         release.awaitReady();
     }
 
-    @Tag("long")
     @Test
     void a_release_that_is_not_fit_for_it_is_not_drilled() {
         assertThat(redisha(2, "drill --live -n " + release)).contains("Give --yes");

@@ -186,7 +186,6 @@ class MoveClusterTest {
     }
 
     @Test
-    @Tag("long")
     void no_write_is_lost_although_the_old_server_is_older_and_restarts_meanwhile() throws IOException {
         start(OLDER, "redis");
         write("redis", 6379, "");
@@ -230,7 +229,6 @@ class MoveClusterTest {
 
     /** {@code -Dhaproxy.tag=3.4} chooses another HAProxy. */
     @Test
-    @Tag("long")
     void a_slow_copy_keeps_a_flush_a_subscriber_and_a_blocked_client() throws IOException {
         start(OLD, "redis");
         write("redis", 6379, "");
@@ -277,7 +275,6 @@ class MoveClusterTest {
 
     /** With {@code -Dmove.earlier=PROGRAM}, that version of redisha begins the move. */
     @Test
-    @Tag("long")
     void a_move_without_a_record_gets_other_values_and_goes_on() throws IOException {
         start(OLD, "redis");
         write("redis", 6379, "");
@@ -324,7 +321,6 @@ class MoveClusterTest {
     }
 
     @Test
-    @Tag("long")
     void a_set_with_proxies_of_its_own_is_moved_through_them() throws IOException {
         start(chart("Parallel"), "redis-ha-haproxy");
         write("redis-ha-haproxy", 6379, "");
@@ -353,7 +349,6 @@ class MoveClusterTest {
     }
 
     @Test
-    @Tag("long")
     void clients_that_ask_a_sentinel_change_their_address_before_the_switch() throws IOException {
         start(Files.readString(Path.of("src/test/resources/move/sentinel.yaml")), "redis-node-0.redis-headless");
         write("redis", 26379, "mymaster");
@@ -399,7 +394,6 @@ class MoveClusterTest {
 
     /** A Service stands for the server outside: redisha finds its name in a file, and gets there through kubectl. */
     @Test
-    @Tag("long")
     void a_server_outside_of_the_cluster_is_copied(@TempDir Path folder) throws IOException {
         String host = "outside." + app + ".svc";
         app.kubectl("create secret generic tls --from-file="
@@ -456,7 +450,6 @@ class MoveClusterTest {
 
     /** A killed command, and a Service that is lost, by which the new release reaches the old server. */
     @Test
-    @Tag("long")
     void whatever_breaks_on_the_way_the_next_command_goes_on() throws Exception {
         start(OLD, "redis");
         write("redis", 6379, "");
@@ -504,7 +497,6 @@ class MoveClusterTest {
 
     /** Its old pods call new scripts, since these change while the pods run. */
     @Test
-    @Tag("long")
     void a_release_of_the_redis_ha_chart_is_replaced_in_place() throws IOException {
         start(chart("OrderedReady"), "redis-ha-haproxy");
         write("redis-ha-haproxy", 6379, "");

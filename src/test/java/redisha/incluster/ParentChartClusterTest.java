@@ -50,7 +50,6 @@ class ParentChartClusterTest {
                 .isEqualTo("3");
     }
 
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("redisha.incluster.ClusterTest#helms")
     void passwords_and_writes_survive_three_members_the_way_back_and_a_new_install(String program) throws IOException {
@@ -74,7 +73,6 @@ class ParentChartClusterTest {
     }
 
     /** The Services of the other members stay here, as with a sync that does not prune. */
-    @Tag("long")
     @Test
     void with_helm_template_no_write_is_lost_on_the_way_down_or_on_the_way_up_to_old_volumes() {
         namespace.secret("own", Map.of("auth", "secret"));

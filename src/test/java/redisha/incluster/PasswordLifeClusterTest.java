@@ -58,7 +58,6 @@ class PasswordLifeClusterTest {
         assertTable(ClusterTest.helms().get(0), "(values|generated) (named|deleted)|own generated|rotated rollback");
     }
 
-    @Tag("long")
     @Timeout(900)
     @ParameterizedTest
     @MethodSource("redisha.incluster.ClusterTest#helms")

@@ -111,7 +111,6 @@ class ProductionClusterTest {
     }
 
     @Test
-    @Tag("long")
     void the_writer_of_a_live_drill_gets_through_the_policies() throws IOException {
         install();
         Namespace.await("a healthy release", () -> StatusClusterTest.troubles(namespace));

@@ -22,7 +22,6 @@ import redisha.support.Namespace;
 
 /** Passwords, users and certificates change while clients write. */
 @Tag("cluster")
-@Tag("long")
 class SecretsClusterTest {
     private static final List<Integer> MEMBERS = List.of(0, 1, 2);
     private static final String BASE =

@@ -50,7 +50,6 @@ class StandbyClusterTest {
         }
     }
 
-    @Tag("long")
     @ParameterizedTest(name = "the {0} first")
     @ValueSource(strings = {"source", "standby"})
     void a_released_pair_is_updated_switches_with_mixed_versions_and_rolls_back(String role) throws IOException {

@@ -158,7 +158,6 @@ class StatusClusterTest {
      * Sentinels stay of different opinions only before the first failover.
      */
     @Order(2)
-    @Tag("long")
     @ParameterizedTest(name = "{0}")
     @CsvSource(
             delimiter = '|',
@@ -179,7 +178,6 @@ class StatusClusterTest {
     }
 
     @Order(3)
-    @Tag("long")
     @ParameterizedTest(name = "{0}")
     @CsvSource(
             delimiter = '|',
@@ -201,7 +199,6 @@ class StatusClusterTest {
     }
 
     @Order(5)
-    @Tag("long")
     @ParameterizedTest
     @CsvSource({"memory", "chart"})
     void the_same_without_volumes_and_for_a_release_like_that_of_the_chart(String kind) throws IOException {
@@ -214,7 +211,6 @@ class StatusClusterTest {
 
     /** Where there is no terminal, it prints each change. */
     @Order(4)
-    @Tag("long")
     @Test
     void the_watch_shows_who_takes_over() {
         String master = awaitHealthy(release()).path("master").asString();
@@ -252,7 +248,6 @@ class StatusClusterTest {
     @Order(6)
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("power")
-    @Tag("long")
     void members_of_a_lost_node_start_elsewhere(String power) throws IOException {
         for (String kind : List.of("memory", "chart")) {
             try (Namespace other = install(kind)) {

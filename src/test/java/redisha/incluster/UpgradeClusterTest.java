@@ -36,7 +36,6 @@ class UpgradeClusterTest {
             """;
 
     @Test
-    @Tag("long")
     void an_open_release_is_updated_rolled_back_and_updated_again() throws IOException {
         try (Namespace namespace = Namespace.create()) {
             String released = released("default", namespace);
@@ -65,7 +64,6 @@ class UpgradeClusterTest {
     }
 
     @Test
-    @Tag("long")
     void such_a_release_is_rolled_back(@TempDir Path folder) throws IOException {
         try (Namespace namespace = Namespace.create()) {
             CountingClients clients = installWithPasswordAndTls(namespace, folder);

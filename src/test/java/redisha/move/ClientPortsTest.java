@@ -13,6 +13,7 @@ import redisha.cluster.NamespaceClient.Kind;
 
 /** Moves of a Service with several ports. */
 @Tag("servers")
+@Tag("gate")
 class ClientPortsTest {
     private MockMove move;
 

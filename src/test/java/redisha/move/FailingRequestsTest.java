@@ -23,7 +23,6 @@ class FailingRequestsTest {
     private static final List<String> LOOPS = List.of("PATCH .*force=true.*", "GET /apis?/(?!.*namespaces/).*");
 
     @ParameterizedTest(name = "{0} to {2}")
-    @Tag("long")
     @CsvSource(
             textBlock =
                     """

@@ -16,6 +16,7 @@ import redisha.manifest.Field;
 
 /** Which workloads {@code move --finish} stops, and what it leaves. */
 @Tag("servers")
+@Tag("gate")
 class FinishTest {
     private static final String WORKLOAD =
             "--- {apiVersion: apps/v1, kind: %s, metadata: {name: %s}, spec: {replicas: 1, selector: {matchLabels: {app: redis}}%s}}";

@@ -20,6 +20,7 @@ import redisha.command.QuickMove;
 
 /** Every step in every state, with real commands. */
 @Tag("servers")
+@Tag("gate")
 class MoveStateTest {
     /** The state, and the state after the first command, --switch, --back and --finish. A dash: it is refused. */
     private static final String TABLE =

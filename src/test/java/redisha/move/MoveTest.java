@@ -41,6 +41,7 @@ import redisha.yaml.YamlWriter;
 
 /** What can go wrong beside the usual path of a move. */
 @Tag("servers")
+@Tag("gate")
 class MoveTest {
     @TempDir
     Path folder;

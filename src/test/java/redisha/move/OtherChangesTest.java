@@ -17,6 +17,7 @@ import redisha.command.QuickMove;
 
 /** A move is not alone in its namespace: other commands run, Services change, and masters fail. */
 @Tag("servers")
+@Tag("gate")
 class OtherChangesTest {
     private MockMove move;
 

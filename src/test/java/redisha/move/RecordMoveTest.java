@@ -18,7 +18,6 @@ import redisha.yaml.JsonWriter;
 
 /** Has {@code -Dprogram} begin a move, and keeps the objects that it leaves in the cluster for {@link StoredMoveTest}. */
 @Tag("servers")
-@Tag("long")
 @Tag("on-demand")
 class RecordMoveTest {
     @ParameterizedTest

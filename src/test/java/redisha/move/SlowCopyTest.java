@@ -15,6 +15,7 @@ import redisha.redis.LocalRedis;
 
 /** A real diskless copy, whose size Redis does not know, on the fast clock of the tests. */
 @Tag("servers")
+@Tag("gate")
 class SlowCopyTest {
 
     @Test

@@ -17,6 +17,7 @@ import redisha.yaml.JsonWriter;
 
 /** Moves that earlier versions have begun. The archives have the objects in the cluster; the servers are new. */
 @Tag("servers")
+@Tag("gate")
 class StoredMoveTest {
     /** Not the default, so that only the stored state can bring it back. */
     static final String OLD_SETTING = "min-replicas-to-write 1";

@@ -48,6 +48,7 @@ class AwkLintTest {
 
     @Test
     @Tag("servers")
+    @Tag("gate")
     void gawk_has_no_warning() throws IOException {
         assertThat(warnings(AwkCall.in(AwkCall.scripts()))).isEmpty();
     }
@@ -78,6 +79,7 @@ class AwkLintTest {
 
     @ParameterizedTest
     @Tag("servers")
+    @Tag("gate")
     @CsvSource(
             delimiter = '#',
             commentCharacter = '\0',

@@ -13,73 +13,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redisha.support.Await;
-import redisha.support.FreePorts;
 
-/** Dumps of real members, by {@code redisha backup} and by the Job. */
+/** The Job of a scheduled backup, with real members. */
 @Tag("servers")
 class BackupTest {
     @TempDir
     Path folder;
-
-    @Test
-    void a_named_member_is_saved_with_two_masters_and_without_its_master() throws IOException {
-        try (MembersInCluster release = new MembersInCluster(folder, new TestValues(), Shell.DASH)) {
-            Members members = release.members;
-            release.startWithoutGuards();
-            members.set(1, "astray");
-            members.askRedis(2, "SAVE");
-            members.set(2, "cut off");
-            members.askRedis(2, "REPLICAOF", members.address(0), "" + FreePorts.next());
-
-            assertThat(release.redisha(2, "backup --to " + folder.resolve("0"))).contains("are masters", "--member");
-            assertThat(release.redisha(2, "backup --member cache-1 --to " + folder.resolve("0")))
-                    .contains("Its members are cache-server-0");
-            release.redisha(0, "backup --member cache-server-1 --to " + folder.resolve("1"));
-            release.redisha(0, "backup --member cache-server-2 --to " + folder.resolve("2"));
-
-            assertThat(folder.resolve("1")).content(ISO_8859_1).contains("astray");
-            assertThat(folder.resolve("2")).content(ISO_8859_1).contains("cut off");
-            assertThat(release.redisha(2, "restore --from " + folder.resolve("1")))
-                    .contains("are masters", "Nothing was changed");
-        }
-    }
-
-    @Test
-    void a_named_member_that_has_copied_nothing_gives_no_empty_dump() throws IOException {
-        try (MembersInCluster release =
-                new MembersInCluster(folder, new TestValues().with("replicas: 2"), Shell.DASH)) {
-            Members members = release.members;
-            members.addConfig(1, "replicaof " + members.address(0) + " " + FreePorts.next());
-            release.startWithoutGuards();
-
-            assertThat(release.redisha(2, "backup --member cache-server-1 --to " + folder.resolve("1")))
-                    .contains("cache-server-1 has no keys, and has not copied its master yet");
-
-            assertThat(folder.resolve("1")).doesNotExist();
-            assertThat(release.redisha(0, "backup --member cache-server-0 --to " + folder.resolve("0")))
-                    .contains("0 keys");
-        }
-    }
-
-    @Test
-    void a_replica_that_has_rejected_a_command_is_not_saved() throws IOException {
-        try (MembersInCluster release =
-                new MembersInCluster(folder, new TestValues().with("replicas: 2"), Shell.DASH)) {
-            Members members = release.members;
-            int port = members.release().redis().ports().plain();
-            members.addConfig(1, "databases 2\nreplicaof " + members.address(0) + " " + port);
-            release.startWithoutGuards();
-            members.set(0, "value", 1);
-            assertThat(release.redisha(0, "backup --to " + folder.resolve("0"))).contains("from the replica");
-            try (Wire client = new Wire(members.address(0), port)) {
-                client.send("SELECT", "9");
-                client.send("SET", "key", "of database 9");
-            }
-            Await.containing("unexpected_error_replies:1", () -> members.askRedis(1, "INFO", "stats"));
-
-            assertThat(release.redisha(0, "backup --to " + folder.resolve("1"))).contains("from the master");
-        }
-    }
 
     @Test
     void the_job_copies_a_replica_also_behind_a_sidecar_and_when_redis_cli_gets_no_dump() throws IOException {

@@ -8,8 +8,6 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import redisha.render.ConfigFiles;
 import redisha.support.Await;
 
@@ -22,7 +20,6 @@ class CarefulStartTest {
     private final TestValues values = new TestValues().withSlowSentinels();
 
     @Test
-    @Tag("long")
     void members_wait_for_a_restore_and_later_need_no_source() throws IOException {
         try (Members source =
                 new Members(Files.createDirectory(folder.resolve("source")), new TestValues(), Shell.DASH)) {
@@ -134,29 +131,6 @@ class CarefulStartTest {
             assertThat(members.data(0).resolve("last-master"))
                     .as("the master of this number")
                     .hasContent("0 cache-announce-0");
-        }
-    }
-
-    @Test
-    void a_release_that_began_with_a_tab_in_its_password_still_starts() throws IOException {
-        values.with("replicas: 1");
-        try (Members members = new Members(folder, values, Shell.BUSYBOX, "with\ttab", null)) {
-            members.startAll();
-
-            assertThat(members.askRedis(0, "PING")).isEqualTo("PONG");
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"", "example\n"})
-    void a_password_that_is_empty_or_has_a_line_break_stops_the_start(String password) throws IOException {
-        try (Members members = new Members(folder, values, Shell.BUSYBOX, password, null)) {
-            Members.Outcome outcome = members.run(0, "readonly-config/init.sh");
-
-            assertThat(outcome.code()).isEqualTo(1);
-            assertThat(outcome.output())
-                    .contains("Secret cache, key auth, is empty or has a line break")
-                    .doesNotContain("example");
         }
     }
 

@@ -19,7 +19,6 @@ import org.junit.platform.commons.support.ReflectionSupport;
 
 /** The tables of {@link SideDecisionTest} notice when one of these lines is taken out of the standby's rules. */
 @Tag("slow")
-@Tag("background")
 class ChangedSideRulesTest {
     private static final Path RULES = Path.of("templates/scripts/standby");
     private static final List<Row> ROWS = rows();

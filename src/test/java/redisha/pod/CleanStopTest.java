@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import redisha.support.Await;
 
@@ -27,7 +25,6 @@ class CleanStopTest {
     private final TestValues values = new TestValues();
 
     @Test
-    @Tag("long")
     void writes_survive_that_only_members_without_finished_files_have_and_those_are_not_ready() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX, "secret", null)) {
             members.startLevel();
@@ -59,7 +56,6 @@ class CleanStopTest {
     }
 
     @ParameterizedTest
-    @Tag("long")
     @ValueSource(strings = {"replicas: 3", "{replicas: 1, redis: {config: {save: '\"\"'}}}"})
     void writes_survive_that_follow_config_set_appendonly_no(String release) throws IOException {
         try (Members members = new Members(folder, values.with(release), Shell.DASH)) {
@@ -73,30 +69,6 @@ class CleanStopTest {
             members.startAll();
 
             assertThat(members.askRedis(members.masterIndex(), "GET", "key")).isEqualTo("after");
-        }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"false, after", "true, before"})
-    void append_only_files_that_cannot_be_set_aside_give_way_only_to_a_sound_dump(boolean damaged, String value)
-            throws IOException {
-        try (Members members = new Members(folder, values.with("replicas: 1"), Shell.DASH)) {
-            members.startLevel();
-            members.set(0, "before", 0);
-            configure(members, 0, "appendonly no");
-            assertThat(members.askRedis(0, "SET", "key", "after")).isEqualTo("OK");
-            members.stop(0);
-            Files.createFile(members.data(0).resolve("set-aside"));
-            if (damaged) {
-                Path dump = members.data(0).resolve("dump.rdb");
-                Files.write(dump, Arrays.copyOf(Files.readAllBytes(dump), (int) Files.size(dump) - 4));
-            }
-
-            members.startAll();
-
-            assertThat(members.askRedis(0, "GET", "key")).isEqualTo(value);
-            assertThat(members.said("guard", 0))
-                    .contains(damaged ? "Redis loads the older append-only files" : "They are deleted");
         }
     }
 

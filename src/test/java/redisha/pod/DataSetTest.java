@@ -25,7 +25,6 @@ class DataSetTest {
     private final TestValues values = new TestValues();
 
     @Test
-    @Tag("long")
     void the_only_copy_wins_against_a_master_that_began_empty_without_it() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX, "secret", null)) {
             members.startLevel();
@@ -82,7 +81,6 @@ class DataSetTest {
     }
 
     @Test
-    @Tag("long")
     void a_running_member_cannot_copy_a_master_of_another_history_that_has_keys() throws IOException {
         meetMasterOfAnotherHistory("secret", "written since");
     }
@@ -111,7 +109,6 @@ class DataSetTest {
     }
 
     @Test
-    @Tag("long")
     void what_a_member_copied_just_before_its_crash_is_not_taken_for_its_older_data() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
             members.startLevel();

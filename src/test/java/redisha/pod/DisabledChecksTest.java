@@ -112,7 +112,6 @@ class DisabledChecksTest {
     }
 
     @Test
-    @Tag("long")
     @Tag("on-demand")
     @Timeout(value = 3, unit = TimeUnit.HOURS)
     void a_test_notices_each_change() throws Exception {
@@ -148,8 +147,6 @@ class DisabledChecksTest {
             }
             Stream.of(type.getDeclaredMethods())
                     .filter(method -> !paths.isEmpty() && method.isAnnotationPresent(Test.class))
-                    .filter(method -> Stream.of(method.getAnnotationsByType(Tag.class))
-                            .noneMatch(tag -> tag.value().equals("long")))
                     .filter(method -> isChosen("judges", nameOf(method)))
                     .forEach(tests::add);
         }

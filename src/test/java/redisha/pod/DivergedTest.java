@@ -186,7 +186,6 @@ class DivergedTest {
     }
 
     @Test
-    @Tag("long")
     void a_marked_copy_starts_last_but_starts() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.addConfig(2, "rename-command APPEND \"\"");

@@ -20,7 +20,6 @@ class EndlessScriptTest {
     Path folder;
 
     @Test
-    @Tag("long")
     void only_a_master_that_has_been_replaced_is_restarted() throws IOException {
         TestValues values = new TestValues().withSlowSentinels().with("redis: {config: {lua-time-limit: 100}}");
         try (Members members = new Members(folder, values, Shell.BUSYBOX, "secret", "secret too")) {

@@ -18,7 +18,6 @@ class FalseAlarmTest {
     private final TestValues values = new TestValues();
 
     @Test
-    @Tag("long")
     void a_replica_needs_several_tries_for_a_full_copy() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.startLevel();
@@ -38,7 +37,6 @@ class FalseAlarmTest {
     }
 
     @Test
-    @Tag("long")
     void the_master_is_lost_just_after_a_restore() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.startLevel();
@@ -63,7 +61,6 @@ class FalseAlarmTest {
     }
 
     @Test
-    @Tag("long")
     void appending_is_switched_off_in_a_release_that_never_saved() throws IOException {
         try (Members members = new Members(folder, values.with("redis: {config: {save: ''}}"), Shell.BUSYBOX)) {
             members.startLevel();
@@ -78,7 +75,6 @@ class FalseAlarmTest {
     }
 
     @Test
-    @Tag("long")
     void three_members_become_one_and_three_again() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
             members.startLevel();
@@ -96,7 +92,6 @@ class FalseAlarmTest {
     }
 
     @Test
-    @Tag("long")
     void members_miss_more_starts_than_a_history_holds() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.startLevel();

@@ -19,7 +19,6 @@ class GuardLogTest {
     private final TestValues values = new TestValues().withSlowSentinels();
 
     @Test
-    @Tag("long")
     void it_names_a_server_that_times_out_and_a_full_sentinel_once() throws IOException {
         try (Members members = new Members(folder, values.with("replicas: 1"), Shell.BUSYBOX)) {
             members.startAll();

@@ -22,7 +22,6 @@ class GuardTest {
     private final TestValues values = new TestValues().withSlowSentinels();
 
     @ParameterizedTest
-    @Tag("long")
     @EnumSource(Shell.class)
     void r01_a_role_that_contradicts_the_sentinels_is_corrected(Shell shell) throws IOException {
         try (Members members = new Members(folder, values, shell, "pass word", null)) {
@@ -46,7 +45,6 @@ class GuardTest {
     }
 
     @Test
-    @Tag("long")
     void a_guard_that_is_woken_at_any_moment_keeps_running() throws IOException {
         try (Members members = new Members(folder, values, Shell.BASH)) {
             members.startAll();
@@ -60,7 +58,6 @@ class GuardTest {
     }
 
     @Test
-    @Tag("long")
     void u02_without_a_majority_it_says_so_changes_nothing_and_lets_the_master_go() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.startAll();
@@ -97,7 +94,6 @@ class GuardTest {
 
     /** A reset makes a Sentinel forget the others, and only a master that runs leads it to them again. */
     @Test
-    @Tag("long")
     void a_sentinel_that_uses_a_whole_processor_forgets_nothing_while_there_is_no_master() throws IOException {
         try (Members members = new Members(folder, new TestValues(), Shell.DASH)) {
             members.startAll();

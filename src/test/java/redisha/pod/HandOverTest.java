@@ -107,7 +107,6 @@ class HandOverTest {
 
     /** The filter stands for Sentinels that ignore every message of the guard, or only one that names another master. */
     @ParameterizedTest
-    @Tag("long")
     @CsvSource({"'', do not accept a message", "'.*,[1-9][0-9]*$', asked the Sentinel"})
     void no_write_is_lost_when_the_sentinels_ignore_the_message(String ignored, String said) throws IOException {
         try (Members members = new Members(folder, values.withSlowSentinels(), Shell.DASH);
@@ -177,7 +176,6 @@ class HandOverTest {
     }
 
     @Test
-    @Tag("long")
     void the_master_serves_until_a_stalled_replica_that_its_successor_needs_has_caught_up() throws IOException {
         values.with("redis: {config: {min-replicas-to-write: 1, repl-backlog-size: 1mb}}");
         try (Members members = new Members(folder, values.withSlowSentinels(), Shell.DASH);
@@ -206,7 +204,6 @@ class HandOverTest {
 
     /** As on a node without free processor time. The proxy goes on when the guard has asked for it twice, or has handed over. */
     @Test
-    @Tag("long")
     void the_roles_change_only_when_a_slow_proxy_holds_its_clients() throws IOException {
         try (Members members = new Members(folder, values.withSlowSentinels(), Shell.DASH);
                 Writes writes = new Writes(members)) {

@@ -24,6 +24,7 @@ class HaproxyConfigTest {
     @ParameterizedTest
     @EnumSource(Variant.class)
     @Tag("servers")
+    @Tag("gate")
     void haproxyAcceptsTheConfigurationOfEveryKindOfRelease(Variant variant) throws Exception {
         String certificates = Path.of("src/test/resources/tls").toRealPath().toString();
         String conf = text(variant.release())

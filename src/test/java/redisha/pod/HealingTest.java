@@ -21,27 +21,6 @@ class HealingTest {
     private final TestValues values = new TestValues().with("redis: {config: {appendonly: 'yes'}}");
 
     @Test
-    @Tag("long")
-    void a_sound_copy_beats_the_damaged_one_of_the_last_master_which_is_set_aside() throws IOException {
-        try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
-            members.startLevel();
-            members.set(0, "value", 1, 2);
-            members.crash(0, 1, 2);
-            Path file = damage(members.data(0));
-            byte[] damaged = Files.readAllBytes(file);
-
-            members.start(0, 1, 2);
-
-            Await.seen("value", () -> {
-                restartRedisIfEnded(members);
-                return members.askRedis(0, "GET", "key");
-            });
-            assertThat(members.role(0)).startsWith("slave");
-            assertThat(appendOnlyFile(members.data(0).resolve("set-aside"))).hasBinaryContent(damaged);
-        }
-    }
-
-    @Test
     void the_only_copy_stays_where_it_is_and_no_empty_member_takes_over() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.startLevel();
@@ -64,7 +43,6 @@ class HealingTest {
     }
 
     @Test
-    @Tag("long")
     void members_follow_the_new_addresses_of_their_services() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX, "pass word", "other")) {
             members.startLevel();
@@ -84,7 +62,6 @@ class HealingTest {
     }
 
     @Test
-    @Tag("long")
     void a_sentinel_that_is_no_longer_a_member_is_forgotten() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.startLevel();

@@ -39,6 +39,7 @@ class HoldTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
+    @Tag("gate")
     void a_master_without_votes_gets_no_connection_when_the_time_is_over(int seconds) throws IOException {
         try (Members members = holding(seconds)) {
             members.redisAlone(0);

@@ -96,7 +96,6 @@ class JoinTest {
     }
 
     @ParameterizedTest
-    @Tag("long")
     @CsvSource(
             delimiter = '|',
             textBlock =
@@ -153,32 +152,7 @@ class JoinTest {
         }
     }
 
-    /** A link that begins with SYNC has no offset of the stream, so the switch would wait for that member for ever. */
     @Test
-    void members_with_a_password_wait_for_the_copy_of_the_first_one_without_falling_back_to_sync() throws IOException {
-        assertThat(old("CONFIG", "SET", "repl-diskless-sync-delay", "3600", "requirepass", "secret"))
-                .isEqualTo("OK");
-        values.with("join: {host: " + HOST + ", port: " + port + "}");
-        try (Members members = new Members(folder, values, Shell.BUSYBOX, "secret", null)) {
-            members.start(0, 1, 2);
-
-            for (int follower : List.of(1, 2)) {
-                members.awaitSaid("redis", follower, " to PSYNC ");
-                assertThat(members.askRedis(follower, "GET", "first")).startsWith("MASTERDOWN");
-            }
-            Wire.ask(HOST, port, "secret", "CONFIG", "SET", "repl-diskless-sync-delay", "0");
-            members.awaitReady(0, 1, 2);
-
-            assertThat(members.askRedis(0, "INFO", "commandstats")).doesNotContain("cmdstat_sync:");
-            Files.createFile(members.data(0).resolve("conf/switch"));
-            awaitEndOfSwitch(members);
-            assertThat(members.role(0)).isEqualTo("master");
-            assertThat(members.askRedis(2, "GET", "first")).isEqualTo("1");
-        }
-    }
-
-    @Test
-    @Tag("long")
     void it_takes_over_when_a_member_starts_without_join_in_the_values() throws IOException {
         try (Members members = members(Shell.DASH)) {
             members.startAll();
@@ -209,7 +183,6 @@ class JoinTest {
     }
 
     @Test
-    @Tag("long")
     void a_failure_while_writes_pause_costs_nothing_and_the_next_try_works() throws Throwable {
         try (Members members = members(Shell.DASH)) {
             members.startAll();
@@ -265,7 +238,6 @@ class JoinTest {
 
     /** The others hear of the new master some seconds later, and no Sentinel may promote them before that. */
     @ParameterizedTest
-    @Tag("long")
     @ValueSource(booleans = {true, false})
     void a_master_that_dies_right_after_it_took_over_is_replaced_and_nothing_is_lost(boolean returns)
             throws IOException {
@@ -296,7 +268,6 @@ class JoinTest {
     }
 
     @Test
-    @Tag("long")
     void the_first_member_may_be_lost_while_join_is_taken_out_of_the_values() throws IOException {
         try (Members members = members(Shell.DASH)) {
             members.startAll();

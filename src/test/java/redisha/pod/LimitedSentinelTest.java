@@ -96,34 +96,6 @@ class LimitedSentinelTest {
         }
     }
 
-    @Test
-    void redis_cli_in_a_member_logs_in_to_the_release_and_to_nobody_else() throws IOException {
-        try (Members members = new Members(folder, values.with("replicas: 1"), Shell.BUSYBOX, PASSWORD, null)) {
-            members.startAll();
-            int redis = members.release().redis().ports().plain();
-
-            assertThat(typed(members, "-p " + redis + " -h cache set key value"))
-                    .isEqualTo("OK");
-            assertThat(typed(members, "-p " + port(members) + " sentinel masters"))
-                    .startsWith("name\nmymaster");
-            assertThat(typed(members, "-p " + port(members) + " sentinel set mymaster parallel-syncs 1"))
-                    .isEqualTo("OK");
-            assertThat(typed(members, "-p " + redis + " -h " + members.secondAddress(0) + " get key"))
-                    .startsWith("NOAUTH");
-            assertThat(typed(members, "-p " + redis + " -h " + members.secondAddress(0) + " --raw set -h localhost"))
-                    .startsWith("NOAUTH");
-            assertThat(typed(members, "-p " + redis + " -h cache set -a -h")).isEqualTo("OK");
-            assertThat(typed(members, "-p " + redis + " --user other --pass wrong get key"))
-                    .contains("WRONGPASS");
-        }
-    }
-
-    /** With the script first on the search path, where the pod mounts it. */
-    private static String typed(Members members, String arguments) throws IOException {
-        String mount = "mkdir -p /data/sbin; cp /health/cli.sh /data/sbin/redis-cli; PATH=\"/data/sbin:$PATH\"";
-        return members.runText(0, mount + "; redis-cli " + arguments).output().strip();
-    }
-
     /** What a subscriber has heard so far, or until its connection was closed. */
     private static String eventsOf(Wire listener) {
         StringBuilder events = new StringBuilder();

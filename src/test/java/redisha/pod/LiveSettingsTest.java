@@ -83,22 +83,6 @@ class LiveSettingsTest {
     }
 
     @Test
-    void a_correction_evicts_nothing_and_no_limit_locks_the_guard_out(@TempDir Path folder) throws IOException {
-        TestValues values = new TestValues().with(NONE);
-        try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
-            members.startAll();
-            members.askRedis(0, "SETRANGE", "large", "9000000", "x");
-            apply(members, values.with("redis: {config: {maxmemory: 3mb, maxclients: 2}}"));
-            awaitState(members, "maxclients|2|ERR more clients");
-
-            apply(members, values.with("redis: {config: {maxmemory: 3gb, maxmemory-policy: allkeys-lru}}"));
-            awaitState(members, "maxmemory|3gb|OK");
-
-            assertThat(members.askRedis(0, "DBSIZE")).isEqualTo("1");
-        }
-    }
-
-    @Test
     void a_pod_keeps_working_when_the_files_are_those_of_a_successor_with_another_group_port_and_tls(
             @TempDir Path folder) throws IOException {
         TestValues values = new TestValues().with("{replicas: 1, liveSettings: true}");

@@ -28,6 +28,7 @@ import redisha.support.Cases;
  */
 @Tag("cases")
 @Tag("slow")
+@Tag("gate")
 class LoginOrdersTest {
     private static final Path SCRIPTS = Path.of("templates/scripts/secrets").toAbsolutePath();
     private static final List<String> ACCESSES = List.of("open", "password", "off");
@@ -123,7 +124,6 @@ class LoginOrdersTest {
     }
 
     @ParameterizedTest
-    @Tag("long")
     @MethodSource("seeds")
     void no_order_of_changes_takes_a_login_that_the_user_has_not_given_up(int seed) throws IOException {
         Random random = new Random(seed * 7919L);

@@ -39,7 +39,6 @@ class LostMemberTest {
     private Proxy proxy;
 
     @ParameterizedTest
-    @Tag("long")
     @ValueSource(booleans = {false, true})
     void a_request_that_has_not_reached_the_master_runs_once_on_the_next_unless_its_client_gave_up(boolean nodeIsLost)
             throws IOException {

@@ -22,7 +22,6 @@ class NewestCopyTest {
 
     /** A whole volume comes back with its record, the data files alone beside a later one. */
     @ParameterizedTest
-    @Tag("long")
     @CsvSource({"data, false, 20000", "data, true, 900000", "data/appendonlydir, true, 20000"})
     void the_snapshot_of_the_last_master_loses_against_the_replicas(String part, boolean newTimes, int bytes)
             throws IOException {
@@ -67,7 +66,6 @@ class NewestCopyTest {
     }
 
     @Test
-    @Tag("long")
     void a_dump_with_a_small_write_from_just_before_the_stop_is_kept() throws IOException {
         try (Members members = new Members(folder, values.with("redis: {config: {appendonly: 'no'}}"), Shell.BUSYBOX)) {
             members.startLevel();
@@ -89,7 +87,6 @@ class NewestCopyTest {
     }
 
     @Test
-    @Tag("long")
     void a_master_that_stopped_appending_loses_against_the_replicas() throws IOException {
         try (Members members = new Members(folder, values, Shell.BASH)) {
             members.startLevel();
@@ -107,7 +104,6 @@ class NewestCopyTest {
     }
 
     @Test
-    @Tag("long")
     void a_late_master_with_the_same_data_sets_nothing_aside() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.startLevel();
@@ -125,7 +121,6 @@ class NewestCopyTest {
     }
 
     @Test
-    @Tag("long")
     void a_late_master_that_only_let_keys_expire_sets_nothing_aside() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
             members.startLevel();
@@ -178,7 +173,6 @@ class NewestCopyTest {
     }
 
     @Test
-    @Tag("long")
     void a_late_replica_whose_copy_is_younger_than_the_last_write_sets_nothing_aside() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
             members.startLevel();
@@ -198,7 +192,6 @@ class NewestCopyTest {
     }
 
     @Test
-    @Tag("long")
     void a_member_whose_rewrite_fails_is_not_recorded_and_does_not_take_over() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.startLevel();
@@ -245,7 +238,6 @@ class NewestCopyTest {
     }
 
     @Test
-    @Tag("long")
     void a_cache_without_persistence_keeps_no_dump_of_a_full_copy() throws IOException {
         values.with("redis: {config: {appendonly: 'no', save: ''}}");
         try (Members members = new Members(folder, values, Shell.DASH)) {

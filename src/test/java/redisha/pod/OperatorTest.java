@@ -33,7 +33,6 @@ class OperatorTest {
     }
 
     @Test
-    @Tag("long")
     void outside_replicas_are_served_but_no_sentinel_reaches_them() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX, "secret", null)) {
             members.startAll();
@@ -68,7 +67,6 @@ class OperatorTest {
     }
 
     @Test
-    @Tag("long")
     void a_release_heals_when_its_sentinels_name_a_stranger_or_have_lost_the_group() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.startAll();

@@ -41,7 +41,6 @@ class PairComparisonTest {
         assertThat(outcome.hasBegun()).as("both troubles have begun").isTrue();
     }
 
-    @Tag("long")
     @Tag("on-demand")
     @Timeout(1200)
     @ParameterizedTest(name = "{0}")

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Puts every {@link PairEvent} before the judge of {@link PairJudgeTest}. {@code -Dseed} gives the long test other stories. */
+/** Puts every {@link PairEvent} before the judge of {@link PairJudgeTest}. {@code -Dseed} gives the last test other stories. */
 @Tag("servers")
 class PairEventsTest {
     private static final int EVENTS_IN_A_STORY = 3;
@@ -39,7 +39,6 @@ class PairEventsTest {
         PairJudgeTest.play(SEED_WITH_DELAY, List.of(PairEvent.ONE_WAY_RETURN), folder);
     }
 
-    @Tag("long")
     @ParameterizedTest(name = "seed {0}: {1}")
     @MethodSource("storiesWithEachEventOnce")
     void a_pair_gets_through_every_event(int seed, List<PairEvent> events, @TempDir Path folder) throws IOException {

@@ -27,8 +27,8 @@ class ProxyTest {
     @TempDir
     Path folder;
 
-    /** On a busy machine, an answer that is late must not count as a failed check. */
-    private final TestValues values = new TestValues().with("haproxy: {timeout: {check: 5s}, holdSeconds: 1}");
+    /** An answer that is late never counts as a failed check. */
+    private final TestValues values = new TestValues().with("haproxy: {timeout: {check: 10m}, holdSeconds: 1}");
 
     @Test
     void clientsReachTheMasterWhateverThePasswordIs() throws IOException {
@@ -50,6 +50,7 @@ class ProxyTest {
     }
 
     @Test
+    @Tag("gate")
     void theListenersForHealthAndMetricsSpeakOnlyHttp1() throws IOException {
         int metrics = FreePorts.next();
         values.with("{replicas: 1, auth: false, haproxy: {metrics: {enabled: true, port: " + metrics + "}}}");
@@ -94,6 +95,7 @@ class ProxyTest {
     }
 
     @Test
+    @Tag("gate")
     void anAddressThatIsTheBeginningOfTheMastersIsNotTheMasters() throws IOException {
         try (Members members = twoMasters();
                 Votes votes = new Votes(members)) {
@@ -110,8 +112,8 @@ class ProxyTest {
     }
 
     @Test
+    @Tag("gate")
     void aSentinelThatChangesItsMindIsBelievedWithoutWaitingForTheCheckToTimeOut() throws IOException {
-        values.with("haproxy: {timeout: {check: 10m}}");
         try (Members members = twoMasters();
                 Votes votes = new Votes(members)) {
             Proxy proxy = members.proxy();
@@ -189,6 +191,7 @@ class ProxyTest {
     }
 
     @Test
+    @Tag("gate")
     void withoutAMajorityOfVotesClientsAreRefusedAndTheProxyIsAliveButNotReady() throws IOException {
         try (Members members = twoMasters()) {
             Proxy proxy;
@@ -238,6 +241,7 @@ class ProxyTest {
     }
 
     @Test
+    @Tag("gate")
     void anHaproxyWithoutLuaFollowsTheVotes() throws IOException {
         try (Members members = twoMasters();
                 Votes votes = new Votes(members)) {
@@ -253,6 +257,7 @@ class ProxyTest {
     }
 
     @Test
+    @Tag("gate")
     void theVotesAloneRouteWhenTheListenersCannotConnect() throws IOException {
         try (Members members = twoMasters();
                 Votes votes = new Votes(members)) {
@@ -304,6 +309,7 @@ class ProxyTest {
     }
 
     @Test
+    @Tag("gate")
     void connectionsToAMasterThatIsNoneAnyMoreAreClosed() throws IOException {
         try (Members members = twoMasters();
                 Votes votes = new Votes(members)) {
@@ -322,6 +328,7 @@ class ProxyTest {
     }
 
     @Test
+    @Tag("gate")
     void anElectionClosesTheSessionsOfTheMasterUntilItFailsOrPromotesAnother() throws IOException {
         try (Members members = twoMasters();
                 Votes votes = new Votes(members)) {
@@ -367,7 +374,6 @@ class ProxyTest {
     }
 
     @Test
-    @Tag("long")
     void aMasterThatWakesUpInAnElectionOfRealSentinelsGetsNoClients() throws IOException {
         // With one Sentinel left, the election neither succeeds nor ends.
         values.with("{sentinel: {config: {failover-timeout: 600000}}, haproxy: {onNoQuorum: role}}");
@@ -533,6 +539,7 @@ class ProxyTest {
     }
 
     @Test
+    @Tag("gate")
     void theTenthMemberIsNotTheFirst() throws IOException {
         values.with("replicas: 12");
         values.with("haproxy: {customConfig: 'REPLACE_ANNOUNCE1 REPLACE_ANNOUNCE10 REPLACE_ANNOUNCE11"

@@ -25,7 +25,6 @@ import redisha.support.Await;
 
 /** Runs the scripts and the configuration of {@code -Dprogram}, and keeps what they store for {@link StoredVolumesTest}. */
 @Tag("servers")
-@Tag("long")
 @Tag("on-demand")
 class RecordVolumesTest {
     private static final String WRITE =

@@ -57,7 +57,6 @@ class RenewalTest {
         }
     }
 
-    @Tag("long")
     @ParameterizedTest
     @CsvSource({
         "SELF_SIGNED, P256_SEC1",

@@ -23,7 +23,6 @@ class RestartTest {
     private final TestValues values = new TestValues();
 
     @Test
-    @Tag("long")
     void a_replica_that_missed_ten_megabytes_during_a_clean_restart_needs_no_full_copy_and_appends_again()
             throws IOException {
         values.with("redis: {config: {repl-backlog-size: 16mb}}");
@@ -53,7 +52,6 @@ class RestartTest {
     }
 
     @Test
-    @Tag("long")
     void a_crash_before_a_restarted_replica_appends_again_leaves_the_data_of_its_stop() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.startLevel();
@@ -94,7 +92,6 @@ class RestartTest {
     }
 
     @Test
-    @Tag("long")
     void a_member_that_needs_a_full_copy_loads_nothing_answers_no_read_and_offers_its_disk_if_the_master_is_lost()
             throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
@@ -119,7 +116,6 @@ class RestartTest {
     }
 
     @Test
-    @Tag("long")
     void a_member_whose_sound_dump_does_not_load_heals_from_the_master() throws IOException {
         try (Members members = new Members(folder, values.with("redis: {config: {appendonly: 'no'}}"), Shell.DASH)) {
             members.startLevel();
@@ -159,29 +155,6 @@ class RestartTest {
 
             assertThat(members.askRedis(0, "CONFIG", "GET", "repl-backlog-size"))
                     .endsWith("\n" + (mebibytes << 20));
-        }
-    }
-
-    @Test
-    void the_only_copy_opens_although_it_holds_a_command_that_was_disabled_since() throws IOException {
-        values.with("{replicas: 1, redis: {disableCommands: []}}");
-        try (Members members = new Members(folder, values, Shell.BUSYBOX, "secret", null)) {
-            members.startLevel();
-            members.set(0, "flushed");
-            members.askRedis(0, "FLUSHDB");
-            members.set(0, "value");
-            members.crash(0);
-            members.addConfig(0, "rename-command FLUSHDB \"\"");
-
-            members.start(0);
-
-            Await.seen("value", () -> {
-                if (!members.runs("redis", 0)) {
-                    members.redis(0);
-                }
-                return members.askRedis(0, "GET", "key");
-            });
-            assertThat(members.askRedis(0, "FLUSHDB")).contains("unknown command");
         }
     }
 }

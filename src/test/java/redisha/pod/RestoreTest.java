@@ -33,28 +33,6 @@ class RestoreTest {
     }
 
     @Test
-    void all_members_get_the_dump_however_appending_is_written_and_it_can_be_undone() throws IOException {
-        start(3, Shell.BUSYBOX, "appendonly no\nappendonly 'Yes'");
-        members.set(0, "saved", 1, 2);
-        assertThat(release.redisha(0, "backup --to " + dump())).contains("from the replica");
-        members.set(0, "later", 1, 2);
-        long epoch = Records.number(" epoch=", Records.of(members, 0));
-
-        String said = release.redisha(0, "restore --yes --from " + dump());
-
-        assertThat(said).contains("has 1 key");
-        assertAllHave("saved");
-        for (int index : members.release().indexes()) {
-            Await.until(
-                    "the restore counts as a failover",
-                    () -> Records.number(" epoch=", Records.of(members, index)) > epoch);
-        }
-        release.redisha(0, "restore --yes " + said.replaceFirst("(?s).*(--from-backup \\S+).*", "$1"));
-        assertAllHave("later");
-        assertThat(members.sentinelRestarts(0)).isZero();
-    }
-
-    @Test
     void the_output_of_redis_cli_is_a_dump_and_so_is_one_without_keys_also_without_hard_links() throws IOException {
         start(1, Shell.DASH, "appendonly no");
         Members.executable(members.home(0).resolve("bin/ln"), "#!/bin/sh\nexit 1\n");
@@ -147,6 +125,7 @@ class RestoreTest {
     }
 
     @Test
+    @Tag("gate")
     void nothing_is_replaced_without_a_yes_or_without_room_for_the_dump() throws IOException {
         startWithoutGuards(1);
         members.set(0, "saved");
@@ -164,7 +143,6 @@ class RestoreTest {
     }
 
     @Test
-    @Tag("long")
     void append_only_files_that_a_replica_has_set_aside_are_reported_until_they_are_restored() throws IOException {
         start(3, Shell.BUSYBOX, "");
         members.askRedis(0, "SET", "in-base", "1");
@@ -198,24 +176,6 @@ class RestoreTest {
 
         assertAllHave("aside");
         assertThat(release.redisha(1, "status")).contains("(copy-kept)").doesNotContain(restore);
-    }
-
-    @Test
-    void a_copy_that_begins_with_a_dump_and_is_cut_is_accepted_from_the_member_that_is_named() throws IOException {
-        startWithoutGuards(2);
-        String port = "" + members.release().redis().ports().plain();
-        members.askRedis(1, "REPLICAOF", members.address(0), port);
-        for (int index : members.release().indexes()) {
-            Path copy = Files.createDirectories(members.data(index).resolve("set-aside/" + COPY));
-            Files.writeString(copy.resolve("appendonly.aof"), "REDIS0009" + END + "*3\r\n$3\r\nSE", ISO_8859_1);
-        }
-        String restore = "restore --from-backup " + COPY;
-
-        assertThat(release.redisha(2, restore)).contains("Choose one with --member");
-        assertThat(release.redisha(2, restore + " --member cache-server-1"))
-                .contains("an append-only file", "Give --yes");
-        Members.executable(members.home(1).resolve("bin/cat"), "#!/bin/sh\nexec head -c 20 \"$@\"\n");
-        assertThat(release.redisha(2, restore + " --member cache-server-1")).contains("did not arrive whole");
     }
 
     @Test

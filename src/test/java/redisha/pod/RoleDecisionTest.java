@@ -26,7 +26,6 @@ class RoleDecisionTest {
 
     /** The third member is first absent, then returns. */
     @Test
-    @Tag("long")
     void u08_an_old_copy_never_wins_in_any_order_of_return() throws IOException {
         values.with("redis: {config: {appendonly: 'yes'}}");
         try (Members members = new Members(folder, values, Shell.DASH)) {
@@ -65,7 +64,6 @@ class RoleDecisionTest {
     }
 
     @Test
-    @Tag("long")
     void of_two_copies_of_the_same_master_the_one_written_later_wins() throws IOException {
         values.with("redis: {config: {appendonly: 'yes'}}");
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
@@ -86,7 +84,6 @@ class RoleDecisionTest {
 
     /** Redis serves what it has copied before the file on its disk, which it reads at a start, has any of it. */
     @Test
-    @Tag("long")
     void a_copy_that_is_not_on_the_disk_yet_does_not_win() throws IOException {
         values.with("redis: {config: {appendonly: 'yes'}}");
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
@@ -130,7 +127,6 @@ class RoleDecisionTest {
     }
 
     @Test
-    @Tag("long")
     void a_release_that_is_stopped_member_by_member_starts_with_the_data_of_the_last() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.startLevel();
@@ -150,7 +146,6 @@ class RoleDecisionTest {
     }
 
     @Test
-    @Tag("long")
     void a_member_without_a_majority_waits_until_somebody_decides_by_hand() throws IOException {
         values.with("redis: {config: {appendonly: 'yes'}}");
         try (Members members = new Members(folder, values, Shell.DASH)) {
@@ -282,7 +277,6 @@ class RoleDecisionTest {
     }
 
     @Test
-    @Tag("long")
     void a_master_that_nobody_can_replace_starts_again_with_its_data_but_never_empty() throws IOException {
         values.with("redis: {config: {appendonly: 'yes', replica-priority: 0}}");
         try (Members members = new Members(folder, values.withSlowSentinels(), Shell.DASH)) {
@@ -309,7 +303,6 @@ class RoleDecisionTest {
 
     /** Sentinel promotes no replica whose link was lost for more than ten times down-after before it saw the master fail. */
     @Test
-    @Tag("long")
     void a_replica_becomes_the_master_though_all_sentinels_were_away_for_long() throws IOException {
         values.with("sentinel: {config: {down-after-milliseconds: 1000}}");
         try (Members members = new Members(folder, values, Shell.DASH)) {

@@ -29,7 +29,7 @@ public final class ScriptTimes {
 
     private ScriptTimes() {}
 
-    record Patch(String from, String to) {
+    private record Patch(String from, String to) {
         /** {@code LIMIT=2} is neither in {@code LIMIT=20} nor in {@code OTHER_LIMIT=2}. */
         Matcher in(String text) {
             return Pattern.compile("(?<!\\w)" + Pattern.quote(from) + "(?!\\w)").matcher(text);
@@ -58,7 +58,7 @@ public final class ScriptTimes {
     }
 
     /** A patch that matches nowhere would leave the tests with other times than they count on. */
-    static List<Patch> checked(List<Patch> patches) {
+    private static List<Patch> checked(List<Patch> patches) {
         String scripts = allScripts();
         for (Patch patch : patches) {
             if (!patch.in(scripts).find()) {

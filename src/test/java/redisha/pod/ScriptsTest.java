@@ -26,6 +26,7 @@ class ScriptsTest {
 
     @Test
     @Tag("servers")
+    @Tag("gate")
     void scriptsAreCleanPosixShell() throws Exception {
         List<Path> scripts = sources();
 
@@ -110,6 +111,7 @@ class ScriptsTest {
     @ParameterizedTest
     @EnumSource(Variant.class)
     @Tag("servers")
+    @Tag("gate")
     void a_shell_reads_the_settings_of_each_release(Variant variant) throws Exception {
         Map<String, String> files = ConfigFiles.of(variant.release()).main();
         Path settings = Files.writeString(

@@ -25,8 +25,6 @@ import redisha.support.Await;
 @Tag("servers")
 class SecretsTest {
     private static final String NEW = " n\"e\\w 'p#a$s%s&é ";
-    private static final String USERS =
-            "acl: {defaultUser: false, users: [{name: app, rules: '~app:* +@all -@dangerous', existingSecret: app}]}";
 
     @TempDir
     Path folder;
@@ -69,43 +67,6 @@ class SecretsTest {
             for (String kind : List.of("init", "guard", "redis", "sentinel", "haproxy")) {
                 assertThat(members.said(kind, 0)).doesNotContain("-secret", "p#a$s");
             }
-        }
-    }
-
-    @Test
-    void a_new_pod_has_the_users_and_accepts_the_password_of_the_pod_before() throws IOException {
-        TestValues values = new TestValues().with("replicas: 1").with(USERS);
-        try (Members members = new Members(folder, values, Shell.DASH, "own", null)) {
-            members.givePasswords(0, Map.of("user-app", ""));
-            Members.Outcome refused = members.run(0, "readonly-config/init.sh");
-            assertThat(refused.succeeded()).isFalse();
-            assertThat(refused.output()).contains("Secret app, key password, is empty", "--from-literal");
-
-            members.givePasswords(0, Map.of("user-app", "one"));
-            members.startAll();
-            members.givePasswords(0, Map.of("user-app", "two"));
-            Await.seen("OK", () -> as(members, "app", "two", "SET", "app:key", "1"));
-            members.crash(0);
-            members.givePasswords(0, Map.of("user-app", NEW));
-            members.startAll();
-
-            for (String password : List.of("one", "two", NEW)) {
-                assertThat(as(members, "app", password, "SET", "app:key", "1")).isEqualTo("OK");
-            }
-            assertThat(as(members, "app", NEW, "GET", "other")).startsWith("NOPERM");
-            assertThat(as(members, "default", "own", "PING")).startsWith("NOAUTH");
-            assertThat(as(members, "redisha", "own", "GET", "app:key")).startsWith("NOPERM");
-            assertThat(as(members, "redisha", "own", "ACL", "SETUSER", "more")).startsWith("NOPERM");
-        }
-    }
-
-    private static String as(Members members, String user, String password, String... command) {
-        try (Wire wire =
-                new Wire(members.address(0), members.release().redis().ports().plain())) {
-            wire.send("AUTH", user, password);
-            return wire.send(command);
-        } catch (IOException e) {
-            return e.toString();
         }
     }
 

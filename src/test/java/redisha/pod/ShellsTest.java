@@ -30,7 +30,6 @@ class ShellsTest {
     }
 
     @Test
-    @Tag("long")
     void so_it_does_with_an_older_busybox() throws IOException {
         liveWithBusybox("1.35");
     }
@@ -47,7 +46,6 @@ class ShellsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"DASH", "BASH"})
-    @Tag("long")
     void a_release_lives_with_another_shell(Shell shell) throws IOException {
         try (Members members = members(shell)) {
             live(members);

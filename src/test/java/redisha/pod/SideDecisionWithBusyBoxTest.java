@@ -9,6 +9,7 @@ import redisha.support.Programs;
 
 /** The same tables with the awk of the default images. */
 @Tag("servers")
+@Tag("gate")
 class SideDecisionWithBusyBoxTest extends SideDecisionTest {
     private static String busybox;
 

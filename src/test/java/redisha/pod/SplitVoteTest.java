@@ -19,7 +19,6 @@ class SplitVoteTest {
     private final TestValues values = new TestValues();
 
     @Test
-    @Tag("long")
     void a_failover_that_only_a_late_member_knows_of_keeps_its_number() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX, "secret", "other")) {
             Files.writeString(members.data(0).resolve("last-master"), "0 cache-announce-0\n");

@@ -20,7 +20,6 @@ class SurroundingsTest {
     private final TestValues values = new TestValues().withSlowSentinels();
 
     @Test
-    @Tag("long")
     void a_hand_over_and_a_restart_need_no_dns_and_no_configmap() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
             members.startAll();
@@ -43,7 +42,6 @@ class SurroundingsTest {
     }
 
     @Test
-    @Tag("long")
     void each_job_of_the_guard_is_started_again() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH, "secret", null)) {
             members.startAll();
@@ -90,6 +88,7 @@ class SurroundingsTest {
     }
 
     @Test
+    @Tag("gate")
     void a_password_is_quoted_although_it_is_not_valid_in_the_locale() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX, "unused", null)) {
             String script =

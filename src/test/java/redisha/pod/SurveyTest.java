@@ -19,13 +19,15 @@ import redisha.support.Await;
 /** What the guard makes of each kind of answer. */
 @Tag("servers")
 class SurveyTest {
-    private static final String SOURCES = "SCRIPTS=/readonly-config; . $SCRIPTS/layers.sh\n";
+    /** A call has a limit only where no answer can come. */
+    private static final String SOURCES = "SCRIPTS=/readonly-config; . $SCRIPTS/layers.sh; LIMIT=\n";
 
     @TempDir
     Path folder;
 
     @ParameterizedTest
     @EnumSource(Shell.class)
+    @Tag("gate")
     void absent_refused_busy_and_silent_are_told_apart(Shell shell) throws IOException {
         try (Members members = new Members(folder, new TestValues(), shell)) {
             assertThat(survey(members, "")).isEqualTo("absent");
@@ -57,6 +59,7 @@ class SurveyTest {
     /** The answers end after the first, or the connection is closed just before the question for the history. */
     @ParameterizedTest
     @ValueSource(strings = {"1q", "/proc-title/i client kill type normal skipme no"})
+    @Tag("gate")
     void half_an_answer_is_not_taken_for_a_master_without_a_history(String edit) throws IOException {
         try (Members members = new Members(folder, new TestValues(), Shell.DASH)) {
             members.redisAlone(1);
@@ -67,6 +70,7 @@ class SurveyTest {
     }
 
     @Test
+    @Tag("gate")
     void a_failed_tls_handshake_is_never_taken_for_absence() throws IOException {
         TestValues values =
                 new TestValues().with("{redis: {port: 0, tlsPort: 6385}, sentinel: {port: 0, tlsPort: 26385}}");
@@ -83,6 +87,7 @@ class SurveyTest {
 
     /** As the sidecar of a service mesh does while nothing listens behind it. */
     @Test
+    @Tag("gate")
     void a_connection_that_is_accepted_and_closed_is_no_refusal() throws IOException {
         try (Members members = new Members(folder, new TestValues(), Shell.BUSYBOX);
                 ServerSocket sidecar = new ServerSocket(
@@ -106,6 +111,7 @@ class SurveyTest {
     /** Debian 12's awk prints such a number as 3e+09. */
     @ParameterizedTest
     @EnumSource(Shell.class)
+    @Tag("gate")
     void an_offset_above_two_gibibytes_stays_exact(Shell shell) throws IOException {
         try (Members members = new Members(folder, new TestValues(), shell)) {
             members.beforeCli(0, "printf 'role:master\\r\\nmaster_repl_offset:3000001234\\r\\n'; exit");
@@ -116,6 +122,7 @@ class SurveyTest {
 
     /** musl writes a line of more than 1,024 bytes in two parts, and a pipe keeps no more than 4,096 bytes together. */
     @Test
+    @Tag("gate")
     void the_longest_history_and_names_arrive_whole_and_so_do_longer_ones() throws IOException {
         String longestNames = "known_address() { echo %s${1##*-}.%s.svc; }\n".formatted("n".repeat(62), "s".repeat(63));
         String ancestor =

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redisha.support.FreePorts;
 
 @Tag("servers")
+@Tag("gate")
 class RedisClientTest {
     @TempDir
     Path folder;

@@ -23,7 +23,7 @@ import redisha.support.RecordedFiles;
  * {@code ./verify -Dtest=ExamplesTest -Dgolden.update=true} writes it anew; read the difference before you commit it.
  */
 @Tag("slow")
-@Tag("background")
+@Tag("gate")
 class ExamplesTest {
     private static final RecordedFiles WRITTEN_DOWN = new RecordedFiles(Path.of("src/test/resources/examples"));
     private static final RecordedFiles OF_SCENARIOS =

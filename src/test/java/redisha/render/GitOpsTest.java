@@ -32,7 +32,6 @@ import redisha.support.ParsedManifests;
 /** The rendered objects mean the same after the tools between redisha and the cluster have handled them. */
 @Tag("cases")
 @Tag("slow")
-@Tag("background")
 class GitOpsTest {
     private static final String RENDERED_FOR = "rendered-for";
 

@@ -20,6 +20,7 @@ import redisha.support.CommandRun;
 
 /** {@code validate --base} and {@code --from} with old values, in a real repository. */
 @Tag("servers")
+@Tag("gate")
 class BaseCommitTest {
     private static final String FLUX =
             """

@@ -18,6 +18,7 @@ import redisha.support.Sandbox;
  * The writer is the cluster a or b, or 'old' for a backup of 1.10.0. Backups are known by the number of their run.
  */
 @Tag("servers")
+@Tag("gate")
 class BackupRetentionTest {
     private static final String RUNS =
             """

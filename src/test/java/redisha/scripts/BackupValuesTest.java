@@ -20,6 +20,7 @@ import redisha.support.Sandbox;
 
 /** The values of backups and restores, and the script that stores a backup with the real rclone. */
 @Tag("slow")
+@Tag("gate")
 class BackupValuesTest {
     private static final String OLDEST = "20200101T000000Z_ns1_cache.rdb";
     private static final String OLD = "20200102T000000Z_ns1_cache.rdb";

@@ -76,6 +76,7 @@ class PasswordsAsFilesTest {
     }
 
     @Tag("servers")
+    @Tag("gate")
     @ParameterizedTest
     @CsvSource({
         "AUTH_FILE,         secret, Redis had a password",

@@ -18,6 +18,7 @@ import redisha.support.Sandbox.Shell;
 
 /** The init container of HAProxy, after other tools have changed the objects. They were rendered for the namespace ns1. */
 @Tag("servers")
+@Tag("gate")
 class ProxyInitTest {
     private static final String INIT = "/readonly/haproxy_init.sh";
     private static final String PROXY = "haproxy: {enabled: true}";

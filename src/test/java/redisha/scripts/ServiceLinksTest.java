@@ -13,6 +13,7 @@ import redisha.support.Sandbox.Shell;
 
 /** The kubelet gives a container variables for each Service of the namespace, and every program of a script inherits them. */
 @Tag("servers")
+@Tag("gate")
 class ServiceLinksTest {
     private static final String LINKS =
             """

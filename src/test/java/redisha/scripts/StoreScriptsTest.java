@@ -17,6 +17,7 @@ import redisha.support.Sandbox;
 
 /** What the container that restores from S3 or SFTP tells rclone, which is a script here that only writes it down. */
 @Tag("slow")
+@Tag("gate")
 class StoreScriptsTest {
     @TempDir
     Path folder;

@@ -11,6 +11,7 @@ import redisha.support.CommandRun;
 
 /** {@code --from} with slips of the hand in the installed manifests. */
 @Tag("slow")
+@Tag("gate")
 class DamagedManifestsTest {
     private static final String INSTALLED = CommandRun.of("", "render").output();
 

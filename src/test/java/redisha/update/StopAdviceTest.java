@@ -16,6 +16,7 @@ import redisha.command.Main;
 
 /** A change that needs all members stopped gets the steps for that only if the installed ones keep their data. */
 @Tag("slow")
+@Tag("gate")
 class StopAdviceTest {
     private static final Path MEMBERS = Path.of("src/test/resources/rules/objects/members.yaml");
 

@@ -63,7 +63,6 @@ class ClusterCasesTest {
 
     /** {@code ./verify -Pcluster} asks again, as another version may answer otherwise. */
     @Test
-    @Tag("long")
     @Tag("cluster")
     void the_server_still_answers_the_same() throws IOException {
         List<Case> cases = objects();

@@ -20,6 +20,7 @@ import redisha.yaml.YamlWriter;
 
 /** {@code redisha values} hides passwords and nothing else, and no mask reaches a cluster. */
 @Tag("slow")
+@Tag("gate")
 class MaskedValuesTest {
     /** A password with every kind of character stands in each of these. */
     @ParameterizedTest

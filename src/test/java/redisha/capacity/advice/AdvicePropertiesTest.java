@@ -21,7 +21,6 @@ import redisha.support.Cases;
 /** What holds for every offer, in clusters of chance; the seed is the number of the case. */
 @Tag("cases")
 @Tag("slow")
-@Tag("background")
 class AdvicePropertiesTest {
     private static final int CASES = Cases.of(20, 80);
 

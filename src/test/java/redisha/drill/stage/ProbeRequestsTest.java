@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +28,7 @@ import redisha.drill.release.DrillRelease;
 import redisha.redis.RedisAccess;
 import redisha.support.Await;
 
+@Tag("slow")
 class ProbeRequestsTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
     private static final String HERE = LOOPBACK.getHostAddress();

@@ -29,7 +29,7 @@ class ReleaseOnStageTest {
                 .filter(start -> !List.of("refused", "elsewhere").contains(start.outcome()))
                 .filter(start -> names == null ? start.always() : start.name().matches(names))
                 .toList();
-        return names == null ? Cases.rotatingSample(1, chosen) : chosen;
+        return names == null ? Cases.sample(1, chosen) : chosen;
     }
 
     @ParameterizedTest(name = "{0}")

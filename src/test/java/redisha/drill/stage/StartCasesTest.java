@@ -17,7 +17,6 @@ import tools.jackson.databind.ObjectMapper;
 
 /** starts.txt leaves out no scenario and no key that changes what pods run, and it is right about what is refused. */
 @Tag("slow")
-@Tag("background")
 class StartCasesTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -39,7 +38,6 @@ class StartCasesTest {
     }
 
     @Test
-    @Tag("long")
     void each_key_that_changes_what_pods_run_has_a_line() throws IOException {
         List<String> listed = StartCase.all().stream().map(StartCase::name).toList();
         List<JsonNode> usual = whatRuns(alone("replicas", "3"));

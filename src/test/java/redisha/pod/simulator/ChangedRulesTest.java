@@ -94,7 +94,6 @@ class ChangedRulesTest {
     }
 
     @ParameterizedTest
-    @Tag("long")
     @MethodSource("harmfulChanges")
     void the_simulator_alone_notices(String file, String rule, String changed, String violation) throws IOException {
         Simulator simulator = Simulator.of(change(file, rule, changed));

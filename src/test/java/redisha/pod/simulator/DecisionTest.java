@@ -87,6 +87,7 @@ class DecisionTest {
 
     @Test
     @Tag("servers")
+    @Tag("gate")
     void the_awk_of_busybox_decides_the_same() throws Exception {
         Rules busybox = Rules.in(Rules.FILES, Programs.muslBusybox() + " awk", folder);
 

@@ -23,7 +23,7 @@ import redisha.support.Cases;
 
 /** A step is one second of one release. -Dsteps and -Dseed choose other runs; -Dwhole=true prints a violation without shortening it. */
 @Tag("slow")
-@Tag("background")
+@Tag("gate")
 class SimulatorTest {
     /** Of all runs; docs/internals/copies.md states it. */
     private static final int MOST_PERCENT_WITH_FALSE_REPORT = 6;

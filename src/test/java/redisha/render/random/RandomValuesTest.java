@@ -50,7 +50,6 @@ import redisha.yaml.YamlReader;
 
 /** Whatever the values are: they render to YAML that holds them, or the user is told what to change. Seed = case number. */
 @Tag("slow")
-@Tag("background")
 class RandomValuesTest {
     private static final int TREES = Cases.of("trees", 100, 2_000);
     /** Of 100 trees. */
@@ -120,7 +119,6 @@ class RandomValuesTest {
 
     /** As many as one in 100 of the valid trees would be. */
     @Test
-    @Tag("long")
     @Tag("servers")
     void real_programs_take_the_configurations_of_random_values(@TempDir Path temp) {
         everyCase(PROGRAMS, seed -> {

@@ -34,7 +34,6 @@ import redisha.validate.schema.KubernetesSchemas;
 /** What does not change the meaning of manifests does not change what is found in them. */
 @Tag("cases")
 @Tag("slow")
-@Tag("background")
 class HarmlessEditsTest {
     private static final int CASES = Cases.of(60, 360);
     private static final int CASES_TOGETHER = Cases.of(10, 60);

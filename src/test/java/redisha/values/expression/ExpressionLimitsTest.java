@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import java.time.Duration;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import redisha.finding.UserError;
 
 /** A values file may come from anyone: no text takes long, exhausts the stack or ends in an error of ours. */
+@Tag("slow")
 class ExpressionLimitsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final String ALPHABET = "{{}}{{}}-/* *-()|.$\"'`\\\n x1e:,%a\u00e9\ud83d\ude00";
