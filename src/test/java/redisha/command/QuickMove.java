@@ -1,5 +1,7 @@
 package redisha.command;
 
+import static redisha.support.Await.millisForAnswer;
+
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -33,7 +35,7 @@ public record QuickMove(int exitCode, String output) {
             }
         };
         InputStream yes = new ByteArrayInputStream(new byte[] {'y', '\n'});
-        return execute(arguments, quickClock(), new SequenceInputStream(delay, yes), true);
+        return execute(arguments, quickClock(), millisForAnswer(), new SequenceInputStream(delay, yes), true);
     }
 
     /** For a command whose wait cannot succeed: each pause takes a minute on its clock, and no real time. */
@@ -42,6 +44,11 @@ public record QuickMove(int exitCode, String output) {
         return run(
                 arguments,
                 new Await(clock::get, _ -> clock.addAndGet(Duration.ofMinutes(1).toNanos())));
+    }
+
+    /** For a command whose server cannot answer, so that the limit for an answer may be short. */
+    public static QuickMove withoutAnswer(List<String> arguments) {
+        return execute(arguments, quickClock(), 100, InputStream.nullInputStream(), false);
     }
 
     private static Await quickClock() {
@@ -57,10 +64,11 @@ public record QuickMove(int exitCode, String output) {
     }
 
     public static QuickMove run(List<String> arguments, Await await) {
-        return execute(arguments, await, InputStream.nullInputStream(), false);
+        return execute(arguments, await, millisForAnswer(), InputStream.nullInputStream(), false);
     }
 
-    private static QuickMove execute(List<String> arguments, Await await, InputStream in, boolean terminal) {
+    private static QuickMove execute(
+            List<String> arguments, Await await, int timeout, InputStream in, boolean terminal) {
         Environment environment = new Environment(
                 in,
                 new PrintStream(OutputStream.nullOutputStream()),
@@ -73,8 +81,7 @@ public record QuickMove(int exitCode, String output) {
                 task -> {});
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output);
-        int exitCode = new CommandLine(
-                        new MoveCommand(environment, await, redisha.support.Await.millisForAnswer()).spec)
+        int exitCode = new CommandLine(new MoveCommand(environment, await, timeout).spec)
                 .setOut(writer)
                 .setErr(writer)
                 .setExecutionExceptionHandler(new ErrorHandler(writer))

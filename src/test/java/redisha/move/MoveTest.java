@@ -490,6 +490,7 @@ class MoveTest {
     void a_rediss_source_never_gets_the_password_in_clear_text() {
         String options = "--source rediss://127.0.0.1:" + move.old.port() + " " + VALUES
                 + ",auth=true,redisPassword=secret,tls.secretName=tls,redis.tlsPort=6380";
+        move.program = QuickMove::withoutAnswer;
         String withoutSecret = move.expect(2, options);
         move.cluster.put("--- {apiVersion: v1, kind: Secret, metadata: {name: tls}, data: {ca.crt: '%s'}}"
                 .formatted(Base64.getEncoder()

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 
 /** A login goes only when the user says so, and a new one is demanded only when no member would be locked out. */
 @Tag("servers")
-@Judges({"secrets/secrets.sh", "secrets/access.sh", "secrets/logins.sh", "secrets/accounts.sh"})
 class AccessChecksTest extends SecretChecks {
     private static final String FORGOTTEN = "{}";
     private static final String GIVEN_UP = "{auth: false, sentinel: {auth: false}}";
@@ -285,6 +284,22 @@ class AccessChecksTest extends SecretChecks {
 
         assertThat(accepts(1, REDIS, "default", OLD)).isFalse();
         assertThat(members.data(1).resolve("conf-logins/redis")).hasContent("off");
+    }
+
+    @Test
+    void a_connection_from_the_open_time_gets_no_rights_back_before_it_is_closed() throws IOException {
+        start(PASSWORD);
+        apply(0, GIVEN_UP);
+        round(0);
+        before(0, "redis-cli", "sed 's/^client kill .*/unknown/' | real \"$@\"; exit");
+        try (Wire stranger = connect(0, REDIS)) {
+            apply(0, PASSWORD);
+
+            inPod(0, "exec </dev/null; follow_passwords '' || true");
+
+            assertThat(stranger.send("CONFIG", "GET", "masterauth")).startsWith("NOPERM");
+        }
+        assertThat(ask(0, REDIS, "PING")).isEqualTo(CLOSED);
     }
 
     private void assertAnswer(int index, String answer) {

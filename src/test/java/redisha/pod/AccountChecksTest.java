@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 
 /** Each user of Redis and Sentinel has its password and its rights, and no more. */
 @Tag("servers")
-@Judges({"secrets/secrets.sh", "secrets/passwords.sh", "secrets/accounts.sh", "secrets/limits.sh", "secrets/logins.sh"})
 class AccountChecksTest extends SecretChecks {
     private static final String USERS = "{auth: true, existingSecret: s, acl: {defaultUser: %s,"
             + " users: [{name: app, rules: '~app:* +@all -@dangerous', existingSecret: app}]}}";
@@ -113,7 +112,7 @@ class AccountChecksTest extends SecretChecks {
         replaceInConfig(
                 "sentinel.conf",
                 "sentinel auth-pass .*",
-                "sentinel auth-pass mymaster theirs\nsentinel sentinel-user them\nsentinel sentinel-pass theirs");
+                "sentinel auth-pass mymaster theirs\nsentinel auth-user mymaster them\nsentinel sentinel-user them\nsentinel sentinel-pass theirs");
         start(0);
         members.givePasswords(0, Map.of("redis", NEW, "sentinel", NEW));
 
@@ -237,6 +236,38 @@ class AccountChecksTest extends SecretChecks {
         assertThat(typed(stranger + " --raw set -h localhost")).startsWith("NOAUTH");
         assertThat(typed(redis + " -h cache set -a -h")).isEqualTo("OK");
         assertThat(typed(redis + " --user other --pass wrong get key")).contains("WRONGPASS");
+    }
+
+    @Test
+    void a_user_of_sentinel_that_has_its_mark_follows_the_password_of_sentinel() throws IOException {
+        pods(1, PASSWORDS);
+        replaceInConfig(
+                "sentinel.conf",
+                "\\z",
+                "user marked on >replace-default-sentinel-auth +ping\nsentinel auth-user mymaster default\n");
+        start(0);
+        members.givePasswords(0, Map.of("sentinel", NEW));
+
+        round(0);
+
+        assertThat(accepts(0, SENTINEL, "marked", NEW)).isTrue();
+        assertThat(accepts(0, REDIS, "default", NEW)).isFalse();
+        assertThat(inPod(0, "links sentinel | grep -c auth-user || true")).isEqualTo("0\n");
+    }
+
+    /** The tests have no Redis 6, so they can only see what it would be told. */
+    @Test
+    void a_sentinel_of_redis_6_shows_no_password_to_its_subscribers_or_in_its_settings() throws IOException {
+        start(PASSWORD);
+        before(0, "redis-server", "echo 'Redis server v=6.2.14'; exit");
+
+        assertThat(inPod(0, "link_commands sentinel | cut -d ' ' -f -4").lines())
+                .startsWith("acl setuser default resetchannels")
+                .contains("sentinel set mymaster auth-pass")
+                .endsWith("acl setuser default allchannels", "sentinel flushconfig");
+        assertThat(inPod(0, "hiding_rules sentinel"))
+                .startsWith("-acl -sentinel +sentinel|")
+                .doesNotContain("config");
     }
 
     /** With the script first on the search path, where the pod mounts it. */

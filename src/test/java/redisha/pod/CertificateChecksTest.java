@@ -23,7 +23,6 @@ import redisha.support.FreePorts;
 
 /** Servers get only certificates that work, and a new CA in steps that cut no member off. */
 @Tag("servers")
-@Judges({"secrets/certificates.sh", "secrets/secrets.sh"})
 class CertificateChecksTest extends SecretChecks {
     private static final String TLS =
             "{redis: {tlsPort: %d, tlsReplication: true, authClients: '%s'}, sentinel: {tlsPort: %d, authClients: '%2$s'},"

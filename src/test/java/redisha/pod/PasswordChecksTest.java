@@ -17,7 +17,6 @@ import redisha.support.Await;
 
 /** A changed password locks out no member, and the one before is refused when its overlap has ended. */
 @Tag("servers")
-@Judges({"secrets/secrets.sh", "secrets/passwords.sh", "secrets/logins.sh", "secrets/accounts.sh"})
 class PasswordChecksTest extends SecretChecks {
     private static final Map<String, String> BOTH_NEW = Map.of("redis", NEW, "sentinel", NEW);
 
@@ -304,11 +303,14 @@ class PasswordChecksTest extends SecretChecks {
     }
 
     @Test
-    void beside_a_file_of_users_redis_starts_closed_and_follows_the_secret_by_command() throws IOException {
+    void beside_a_file_of_users_redis_follows_the_secret_by_command() throws IOException {
         pods(1, PASSWORDS);
-        Path conf = members.home(0).resolve("readonly-config/redis.conf");
-        Files.writeString(conf, Files.readString(conf).replaceAll(".*replace-default-auth.*", ""));
-        members.addConfig(0, "include " + write(folder.resolve("more.conf"), "user app on >other +ping\n"));
+        members.addConfig(
+                0,
+                "aclfile "
+                        + write(
+                                folder.resolve("users.acl"),
+                                "user default on >" + OLD + " ~* &* +@all\nuser app on >other +ping\n"));
         start(0);
         assertAccepted(0, OLD);
         members.givePasswords(0, BOTH_NEW);
@@ -317,6 +319,17 @@ class PasswordChecksTest extends SecretChecks {
 
         assertAccepted(0, OLD, NEW);
         assertThat(accepts(0, REDIS, "app", "other")).isTrue();
+    }
+
+    @Test
+    void hashes_that_cannot_be_written_whole_do_not_replace_those_from_before() throws IOException {
+        start(PASSWORDS);
+        round(0);
+        String saved = Members.read(savedHashes());
+
+        inPod(0, "cat() { return 1; }; save_hashes");
+
+        assertThat(savedHashes()).hasContent(saved);
     }
 
     /** @param beforeEach shell text that runs before each round */
