@@ -152,6 +152,18 @@ class BackupSourceTest {
     }
 
     @Test
+    void once_a_standby_has_a_master_its_other_members_no_longer_speak_for_it() {
+        release = new MockRelease(folder, 3, "standby.enabled=true", "standby.host=source.test");
+        release.cutLink(2);
+        try (LocalRedis source = new LocalRedis(folder)) {
+            release.follow(1, source);
+            member(1).ask(STANDBY.formatted("current"));
+
+            assertSaves("", "present", "master " + MEMBER + 0);
+        }
+    }
+
+    @Test
     void no_file_is_overwritten() throws IOException {
         Path file = Files.writeString(target.resolve("taken"), "earlier backup");
         Path link = Files.createSymbolicLink(target.resolve("link"), target.resolve("nowhere"));

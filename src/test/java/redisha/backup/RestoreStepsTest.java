@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -18,6 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redisha.cluster.NamespaceClient.Kind;
 import redisha.finding.UserError;
+import redisha.manifest.Field;
+import redisha.manifest.Manifest;
 import redisha.redis.LocalRedis;
 
 /** {@code redisha restore} sends the guard only a whole dump that the release can hold, and reports only what it knows. */
@@ -206,21 +209,52 @@ class RestoreStepsTest {
 
     @Test
     void the_store_says_which_backup_is_the_latest_and_the_job_that_reads_it_is_deleted() {
-        start(1, "backup.enabled=true", "backup.existingClaim=backups");
-        release.putPod(
-                "reader",
-                "{\"job-name\": \"cache-redis-ha-backup-read-x\"}",
-                "{\"containers\": [{\"name\": \"store\"}]}");
+        startWithStore(1);
         release.answer("reader list", "%s;%d\n%s;5\n".formatted(OLDER, DUMP.length(), NEWER));
         release.store(OLDER, DUMP.getBytes(ISO_8859_1));
         release.refuse("newest", NEWER + " has lost most of the keys of " + OLDER);
         assertRefused(() -> restore().fromBackup("latest", ""), "has lost most of the keys");
         release.answer("newest", OLDER);
+        List<Manifest> jobs = new CopyOnWriteArrayList<>();
+        release.answer("reader cat", () -> {
+            release.cluster.get(Kind.JOB, "cache-redis-ha-backup-read-x").ifPresent(jobs::add);
+            return "";
+        });
 
         restore().fromBackup("latest", "");
 
         assertThat(release.submitted).asString(ISO_8859_1).isEqualTo(DUMP);
         assertThat(release.cluster.client().list(Kind.JOB)).isEmpty();
+        Field pod = jobs.getFirst().at("spec", "template", "spec");
+        assertThat(pod.at("initContainers").items()).as("it takes no dump").isEmpty();
+        assertThat(pod.at("containers").items().getFirst().at("command").words())
+                .as("it stores and deletes nothing")
+                .noneMatch(word -> word.contains("backup.sh"));
+    }
+
+    @Test
+    void the_list_has_the_backups_of_the_store_and_of_each_member_that_answers_with_the_oldest_first() {
+        startWithStore(2);
+        release.answer("reader list", NEWER + ";5\n");
+        release.answer(MEMBER + "0 list", SET_ASIDE + ";7;aof\n");
+        release.refuse(MEMBER + "1 list", "the container is gone");
+
+        try (StoredBackups backups =
+                new StoredBackups(release.cluster.client(), release.live(), release, MockRelease.quickClock())) {
+            assertThat(backups.list())
+                    .containsExactly(
+                            new StoredBackups.Entry(SET_ASIDE, 7, MEMBER + 0, true),
+                            new StoredBackups.Entry(NEWER, 5, "", false));
+        }
+        assertThat(release.said).singleElement().asString().contains("Not known", MEMBER + 1);
+    }
+
+    private void startWithStore(int replicas) {
+        start(replicas, "backup.enabled=true", "backup.existingClaim=backups");
+        release.putPod(
+                "reader",
+                "{\"job-name\": \"cache-redis-ha-backup-read-x\"}",
+                "{\"containers\": [{\"name\": \"store\"}]}");
     }
 
     private void start(int replicas, String... settings) {

@@ -3,8 +3,13 @@ package redisha.move;
 import static org.assertj.core.api.Assertions.assertThat;
 import static redisha.move.MockMove.VALUES;
 
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -13,10 +18,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import redisha.cluster.Models;
 import redisha.cluster.NamespaceClient.Kind;
 import redisha.cluster.NamespaceClient.Output;
 import redisha.command.QuickMove;
+import redisha.manifest.Field;
 import redisha.redis.LocalRedis;
+import redisha.redis.RedisClient;
 
 /** No step of a move goes on where it could cost writes or cut clients off. */
 @Tag("servers")
@@ -153,6 +161,142 @@ class RefusalsTest {
         assertThat(left).hasSize(3);
         assertThat(move.members).allSatisfy(member -> assertThat(member.reply("CONFIG GET min-replicas-to-write"))
                 .endsWith(" 1000"));
+    }
+
+    @Test
+    void the_way_back_is_not_begun_if_another_program_would_route_the_clients_to_the_release_again() {
+        move.reach(MoveState.SWITCHED);
+        Service service = Models.typed(move.cluster.get(Kind.SERVICE, "redis").orElseThrow(), Service.class);
+        service.getMetadata().setAnnotations(Map.of("argocd.argoproj.io/tracking-id", "shop"));
+        move.cluster.put(service);
+
+        assertThat(move.expect(2, "--back --yes")).contains("would route clients to the new release again");
+
+        move.assertClientsHaveAllWritesOn(move.first());
+    }
+
+    @Test
+    void two_servers_on_one_host_do_not_share_a_record() {
+        move.expect(0, "--source 127.0.0.1:" + move.old.port() + " " + MockMove.options(Step.COPY));
+
+        assertThat(move.cluster.get(Kind.CONFIG_MAP, "redisha-move-127.0.0.1." + move.old.port()))
+                .isPresent();
+    }
+
+    @Test
+    void no_service_of_somebody_else_is_taken_or_overwritten() {
+        move.cluster.put("--- {apiVersion: v1, kind: Service, metadata: {name: cache-redis-ha-haproxy}}");
+        assertNotInstalled(VALUES, "does not belong to cache");
+
+        move.cluster.put("--- {apiVersion: v1, kind: Service, metadata: {name: redis-old}}");
+        assertNotInstalled(VALUES, "was not made by redisha move");
+    }
+
+    @Test
+    void the_service_of_the_old_server_must_not_select_the_new_pods() {
+        assertNotInstalled(VALUES + ",nameOverride=redis", "would also select pods of the new release");
+    }
+
+    @Test
+    void the_release_reaches_the_old_server_through_a_service_that_selects_only_that() {
+        move.reach(MoveState.COPYING);
+
+        Field spec = move.cluster.get(Kind.SERVICE, "redis-old").orElseThrow().at("spec");
+
+        assertThat(spec.at("selector").texts()).isEqualTo(Map.of("app", "redis"));
+        assertThat(spec.at("ports").items().getFirst().at("targetPort").integerOr(0))
+                .isEqualTo(6379);
+    }
+
+    @Test
+    void an_old_server_that_cannot_pause_its_writes_is_not_moved() throws IOException {
+        try (OtherVersion ancient = new OtherVersion(move.old, "6.0")) {
+            move.cluster.forward("redis-1", 6379, ancient.port());
+
+            assertNotInstalled(VALUES, "cannot pause writes");
+        }
+    }
+
+    @Test
+    void an_old_server_that_cannot_read_the_data_of_the_release_keeps_its_own_on_the_way_back() throws IOException {
+        move.reach(MoveState.SWITCHED);
+        move.first().ask("SET since switch");
+        try (OtherVersion newer = new OtherVersion(move.first(), "9.9")) {
+            move.cluster.forward(MockMove.MEMBERS + "-0", 6379, newer.port());
+
+            assertThat(move.expect(0, "--back --yes")).contains("cannot read the data");
+        }
+        assertThat(move.old.ask("KEYS *")).containsExactly("written");
+    }
+
+    @Test
+    void clients_with_a_password_get_no_release_with_another_one_or_none() {
+        move.old.ask("CONFIG SET requirepass theirs");
+        Pod pod = Models.typed(move.cluster.get(Kind.POD, "redis-1").orElseThrow(), Pod.class);
+        pod.getSpec().getContainers().getFirst().setEnv(List.of(new EnvVar("REDIS_PASSWORD", "theirs", null)));
+        move.cluster.put(pod);
+
+        assertNotInstalled(VALUES, "another one or none");
+        assertNotInstalled(VALUES + ",auth=true,redisPassword=other", "another one or none");
+    }
+
+    @Test
+    void a_server_that_an_unknown_sentinel_could_replace_is_not_moved() {
+        try (RedisClient sentinel = move.old.client()) {
+            sentinel.ask("SUBSCRIBE", "__sentinel__:hello");
+
+            assertNotInstalled(VALUES, "watched by a Sentinel");
+        }
+    }
+
+    @Test
+    void nor_are_the_clients_of_a_service_that_leads_to_two_servers() {
+        Pod second = Models.typed(move.cluster.get(Kind.POD, "redis-1").orElseThrow(), Pod.class);
+        second.getMetadata().setName("redis-2");
+        move.cluster.put(second);
+        move.cluster.forward("redis-2", 6379, move.first().port());
+
+        assertNotInstalled(VALUES, "not all in sync with one master");
+    }
+
+    @Test
+    void no_switch_begins_while_a_member_has_no_link() {
+        move.reach(MoveState.COPYING);
+        move.members.get(2).ask("REPLICAOF " + LocalRedis.HOST + " 0");
+        move.program = QuickMove::withoutWaiting;
+
+        assertThat(move.expect(2, "--switch")).contains("no progress", MockMove.MEMBERS + "-2");
+
+        move.assertClientsHaveAllWritesOn(move.old);
+    }
+
+    @Test
+    void a_request_to_the_guard_that_was_killed_is_not_taken_for_a_refusal() {
+        move.reach(MoveState.COPYING);
+        move.cluster.onExec((_, _, _) -> new Output(137, "", ""));
+
+        assertThat(move.expect(2, "--switch")).contains("it is not known whether");
+
+        assertThat(move.state()).isEqualTo(MoveState.SWITCHING);
+    }
+
+    @Test
+    void the_old_server_is_not_stopped_while_the_release_refuses_writes() {
+        move.reach(MoveState.SWITCHED);
+        move.first().ask("CONFIG SET min-replicas-to-write 1000");
+
+        assertThat(move.expect(2, MockMove.options(Step.FINISH))).contains("refuses writes");
+        assertThat(move.expect(2, "--switch")).contains("refuses writes");
+    }
+
+    @Test
+    void a_way_back_that_is_repeated_opens_the_old_server_and_copies_nothing() {
+        move.reach(MoveState.BACK);
+        move.old.ask("CONFIG SET min-replicas-to-write 1000");
+
+        move.expect(0, "--back --yes");
+
+        move.assertClientsHaveAllWritesOn(move.old);
     }
 
     private void assertNotInstalled(String options, String reason) {

@@ -57,29 +57,6 @@ class AdoptedPodsTest {
     }
 
     @Test
-    void such_a_member_does_not_copy_a_master_with_other_data() throws IOException {
-        try (Members members = new Members(folder, values, Shell.DASH)) {
-            members.startLevel();
-            members.crash(2);
-            seeUpdate(members, 2);
-
-            Members.Outcome init = members.runText(
-                    2,
-                    """
-                    echo other.data >/data/data-set
-                    rm -r /data/conf
-                    sh /readonly-config/init.sh >/data/init.log 2>&1 &
-                    while kill -0 $! && ! grep -qs waits /data/init.log; do sleep 0.1; done
-                    kill $!
-                    cat /data/init.log
-                    """);
-
-            assertThat(init.output()).contains("waits for a master with its data", "Its data stays as it is");
-            assertThat(members.data(2).resolve("conf/redis.conf")).doesNotExist();
-        }
-    }
-
-    @Test
     void a_proxy_that_is_made_again_routes_without_lua() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.startAll();

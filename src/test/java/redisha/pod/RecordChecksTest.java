@@ -146,6 +146,25 @@ class RecordChecksTest extends MemberChecks {
         assertThat(members.askRedis(0, "INFO", "errorstats")).contains("SETASIDE", "DIVERGED");
     }
 
+    @Test
+    void each_sample_reads_the_history_and_the_failover_anew() throws IOException {
+        startMaster();
+        members.kill("sentinel", 0);
+
+        run(
+                0,
+                """
+                {
+                    redis_at localhost info
+                    until grep -qs ' run=' /data/in-sync; do sleep 0.1; done
+                    echo aa.next >/data/conf/history
+                    sed -i 's/^sentinel config-epoch .*/sentinel config-epoch mymaster 9/' /data/conf/sentinel.conf
+                    redis_at localhost info
+                } | record_replies""");
+
+        assertThat(Records.of(members, 0)).contains(" epoch=9 ", " history=aa.next ");
+    }
+
     private void startMaster() throws IOException {
         startMaster("{}");
     }

@@ -1,0 +1,101 @@
+package redisha.pod;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import redisha.support.Await;
+
+/** A pod of DandyDeveloper's chart has no guard, so it starts only as a replica of a master with its data, and hands over by itself. */
+@Tag("servers")
+class AdoptedChecksTest extends MemberChecks {
+    private static final String WAITING = "waits for a master with its data";
+
+    @Test
+    void it_starts_as_a_replica_with_its_own_address_and_the_password_of_its_pod() throws IOException {
+        startMaster();
+        members.makePod(1, values.copy().withRedisPassword().release(), "a \"word\"");
+
+        assertThat(startPod()).isEmpty();
+
+        assertThat(Files.readAllLines(file(1, "conf/redis.conf")))
+                .contains("replicaof " + members.address(0) + " " + port())
+                .contains("replica-announce-ip " + members.address(1))
+                .contains("requirepass \"a \\\"word\\\"\"", "masterauth \"a \\\"word\\\"\"");
+        assertThat(file(1, "conf/sentinel.conf"))
+                .content()
+                .contains("monitor mymaster " + members.address(0) + " ", "auth-pass mymaster \"a ");
+    }
+
+    @Test
+    void it_waits_while_the_named_member_has_other_data_or_is_no_master() throws IOException {
+        startMaster();
+        write(file(1, "data-set"), "aa.ours,earlier\n");
+        members.askRedis(0, "CONFIG", "SET", "proc-title-template", "{title} history=bb.other");
+        assertThat(startPod()).contains(WAITING);
+        members.askRedis(0, "CONFIG", "SET", "proc-title-template", "{title} history=aa.ours");
+        tell(0, "REPLICAOF " + OUTSIDE + " " + outsidePort);
+        assertThat(startPod()).contains(WAITING);
+        assertThat(file(1, "conf/redis.conf")).doesNotExist();
+        tell(0, "REPLICAOF NO ONE");
+
+        assertThat(startPod()).isEmpty();
+
+        assertThat(file(1, "conf/redis.conf")).exists();
+    }
+
+    @Test
+    void it_never_starts_as_the_master() throws IOException {
+        pods(2, "{}");
+        startSentinels(1);
+        members.redisAlone(1);
+        AdoptedPodsTest.seeUpdate(members, 1);
+
+        assertThat(startPod()).contains(WAITING);
+    }
+
+    @Test
+    void a_master_asks_for_a_failover_only_when_its_replica_has_the_last_write_and_then_follows() throws IOException {
+        startPair(2);
+        AdoptedPodsTest.seeUpdate(members, 1);
+        before(
+                1,
+                "redis-cli",
+                "case $* in *' sentinel failover '*) : >/data/asked; echo OK; exit ;; *get-master-addr*) echo %s; exit ;; esac"
+                        .formatted(members.address(0)));
+        link.cut();
+        tell(1, "SET key last");
+        clock(1).hurry();
+        assertThat(handOver()).contains("no hand-over");
+        assertThat(file(1, "asked")).doesNotExist();
+        assertThat(members.askRedis(1, "INFO", "commandstats")).contains("|pause");
+        clock(1).stopHurrying();
+        tell(1, "CLIENT UNPAUSE");
+        link.mend();
+        Await.seen("last", () -> key(0));
+
+        assertThat(handOver()).contains("handed over to " + members.address(0));
+
+        assertThat(members.role(1)).isEqualTo("slave of " + members.address(0));
+    }
+
+    private void startMaster() throws IOException {
+        pods(2, "{}");
+        startSentinels(0);
+        members.kill("sentinel", 1);
+        members.redisAlone(0);
+        AdoptedPodsTest.seeUpdate(members, 1);
+    }
+
+    /** The init container of member 1, until it would wait. */
+    private String startPod() throws IOException {
+        Members.executable(members.home(1).resolve("bin/sleep"), "#!/bin/sh\nexit 1\n");
+        return members.run(1, "readonly-config/init.sh").output();
+    }
+
+    private String handOver() {
+        return members.run(1, "readonly-config/trigger-failover-if-master.sh").output();
+    }
+}
