@@ -299,6 +299,15 @@ class RefusalsTest {
         move.assertClientsHaveAllWritesOn(move.old);
     }
 
+    @Test
+    void the_old_server_gets_its_own_settings_back() {
+        move.old.ask("CONFIG SET min-replicas-max-lag 7 masteruser theirs");
+
+        move.reach(MoveState.BACK);
+
+        assertThat(move.old.ask("CONFIG GET min-replicas-max-lag masteruser")).contains("7", "theirs");
+    }
+
     private void assertNotInstalled(String options, String reason) {
         assertThat(move.expect(2, options)).contains(reason);
         assertThat(move.cluster.get(Kind.STATEFUL_SET, MockMove.MEMBERS)).isEmpty();

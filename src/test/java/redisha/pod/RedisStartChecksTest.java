@@ -95,6 +95,29 @@ class RedisStartChecksTest extends MemberChecks {
         assertThat(key(0)).isEqualTo("appended");
     }
 
+    @Test
+    void the_backlog_follows_from_the_memory_unless_the_user_sets_it() throws IOException {
+        pods(2, "{}");
+
+        assertThat(backlogWith("max", "")).as("from the request of 64 MiB").isEqualTo(32);
+        assertThat(backlogWith("67108864", "")).isEqualTo(8);
+        assertThat(backlogWith("268435456", "")).isEqualTo(32);
+        assertThat(backlogWith("2147483648", "")).isEqualTo(128);
+        assertThat(setting(0, "client-output-buffer-limit")).contains("slave " + (512 << 20) + " " + (128 << 20));
+        assertThat(backlogWith("max", "repl-backlog-size 2mb")).isEqualTo(2);
+    }
+
+    /** In MiB. */
+    private long backlogWith(String memoryLimit, String line) throws IOException {
+        members.kill("redis", 0);
+        write(members.home(0).resolve("sys/fs/cgroup/memory.max"), memoryLimit + "\n");
+        members.addConfig(0, line);
+        write(file(0, "conf/redis.conf"), Files.readString(members.home(0).resolve("readonly-config/redis.conf")));
+        Files.deleteIfExists(file(0, "conf/starts"));
+        startRedis(0);
+        return Long.parseLong(setting(0, "repl-backlog-size")) >> 20;
+    }
+
     private void configured(String values) throws IOException {
         pods(1, values);
         Files.copy(members.home(0).resolve("readonly-config/redis.conf"), file(0, "conf/redis.conf"));

@@ -3,14 +3,12 @@ package redisha.pod;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import redisha.support.Await;
 
@@ -129,32 +127,6 @@ class RestartTest {
             members.start(2);
 
             DataSetTest.awaitEverywhere(members, "later");
-        }
-    }
-
-    /** The request is 64 MiB. */
-    @ParameterizedTest
-    @CsvSource({
-        "max, '', 32",
-        "67108864, '', 8",
-        "268435456, '', 32",
-        "2147483648, '', 128",
-        "max, repl-backlog-size 2mb, 2"
-    })
-    void the_backlog_follows_from_the_memory_unless_the_user_sets_it(String limit, String setting, long mebibytes)
-            throws IOException {
-        try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
-            Path group = Files.createDirectories(members.home(0).resolve("sys/fs/cgroup"));
-            Files.writeString(group.resolve("memory.max"), limit + "\n");
-            members.addConfig(0, setting);
-
-            members.start(0);
-            members.awaitSaid("guard", 0, "The guard waits");
-            Files.createFile(members.data(0).resolve("conf/master"));
-            Await.seen("master", () -> members.role(0));
-
-            assertThat(members.askRedis(0, "CONFIG", "GET", "repl-backlog-size"))
-                    .endsWith("\n" + (mebibytes << 20));
         }
     }
 }

@@ -262,6 +262,29 @@ class SetAsideTest extends VolumeChecks {
         assertThat(history).hasContent("copied");
     }
 
+    @Test
+    void each_step_is_on_the_disk_before_the_next_one_rests_on_it() throws IOException {
+        members(Shell.BUSYBOX);
+        write("dump.rdb", "REDIS0011", 0);
+        String watched =
+                "for name in sync mv rm; do eval \"$name() { echo $name \\\"\\$@\\\" >&3; command $name \\\"\\$@\\\"; }\"; done";
+
+        String steps = run("exec 3>&1; " + watched + "; set_aside newer >/dev/null");
+
+        assertThat(steps.replace("" + onlyCopy(), "COPY")
+                        .replace("" + members.data(0), "")
+                        .lines())
+                .containsSubsequence(
+                        "sync /set-aside/moving.new",
+                        "mv /set-aside/moving.new /set-aside/moving",
+                        "sync /set-aside ",
+                        "mv /dump.rdb COPY/dump.rdb",
+                        "sync COPY/dump.rdb COPY ",
+                        "sync COPY",
+                        "rm /set-aside/moving",
+                        "sync /set-aside");
+    }
+
     private Path copy(String name, String dataSet, int daysOld) throws IOException {
         write("set-aside/" + name + "/data-set", dataSet + "\n", daysOld);
         return age(write("set-aside/" + name + "/dump.rdb", "", daysOld).getParent(), daysOld);

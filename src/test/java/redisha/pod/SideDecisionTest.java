@@ -102,6 +102,7 @@ class SideDecisionTest {
                     record: ordered=1                                             | rest    | used=1 !ordered=1
                     record: ordered=1; own: take_over=1                           | await   | used=0 ordered=1
                     record: lifts=2,0@far:1; other: needs=1000                    | lift    | lifts=2,0@far:1
+                    record: lifts=2,0@far:1; other: needs=1000; b: claim=yes      | rest    | lifts=2,0@far:1
                     record: lifts=2,0@far:1                                       | rest    | !lifts=2,0@far:1
                     b: side=source term=1 state=master                            | join b  | side=source term=1
                     b: side=source term=1 state=master reached=400 replid=N link= | compare | side=source

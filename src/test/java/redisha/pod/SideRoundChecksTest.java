@@ -205,7 +205,7 @@ class SideRoundChecksTest extends SideChecks {
     void a_source_that_refuses_the_login_or_answers_only_a_later_connection_is_not_taken_for_lost() throws IOException {
         prepare(1, STANDBY);
         String ask = "ask_other_side any; echo \"[$OTHER]\"";
-        assertThat(guard("OTHER_HOST=; " + ask)).isEqualTo("[]\n");
+        assertThat(guard("OTHER_HOST= OTHER=earlier; " + ask)).isEqualTo("[]\n");
         assertThat(guard(ask)).contains("state=silent");
         startOutside();
         askOutside("CONFIG SET requirepass secret");

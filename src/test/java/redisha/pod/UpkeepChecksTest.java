@@ -80,6 +80,37 @@ class UpkeepChecksTest extends MemberChecks {
         assertThat(status("is_overdue")).isNotZero();
     }
 
+    @Test
+    void sentinel_forgets_a_replica_that_is_no_member_only_when_that_is_safe() throws IOException {
+        pods(1, "{}");
+        members.redisAlone(0);
+        String member = "ip " + members.address(0) + " port 1 flags s_down,slave ";
+        String removed = "ip 127.0.0.77 port 1 flags s_down,slave ";
+        String healthy = "vote master=up x\\nredis state=master x";
+
+        assertThat(forget(member, healthy)).isEmpty();
+        assertThat(forget(member + removed, healthy)).contains("no longer a member: 127.0.0.77:1\n", "is reset");
+        assertThat(forget(removed, healthy + "\\nfailover x"))
+                .as("during a failover")
+                .isEmpty();
+        assertThat(forget(removed, "vote master=up x"))
+                .as("while a member is away")
+                .isEmpty();
+        assertThat(forget("ip 127.0.0.77 port 1 flags slave ", healthy)).contains("(answers)", "is reset");
+    }
+
+    /** With these replies of Sentinel, and this survey. */
+    private String forget(String replicas, String survey) throws IOException {
+        return run(
+                0,
+                """
+                exec 3>&1
+                sentinel_at() { case $* in localhost) printf '%%s\\n' %s ;; *reset*) echo is reset >&3 ;; esac; }
+                survey() { printf '%s\\n'; }
+                forget_strangers $ADDRESS"""
+                        .formatted(replicas, survey));
+    }
+
     private String watch(String isOverdue, String first, String second) throws IOException {
         return run(
                 0,
