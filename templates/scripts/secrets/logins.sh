@@ -107,7 +107,7 @@ follow_access() {
     [ "$now" = "$goal" ]
 }
 
-# follow_login SERVER PEERS: fails while this pod has to use an earlier login. A member that refuses both does not count.
+# follow_login SERVER PEERS: fails while a server that runs needs the earlier login. A member that refuses both does not count.
 follow_login() {
     local peer host
     if [ "$1" = sentinel ] && is_limited; then
@@ -116,10 +116,12 @@ follow_login() {
         write_login "$1" "$(user_for "$(decide_access "$1" question=goal)")" next
     fi
     if [ "$(cat "$STATE/$1.next")" = "$(cat "$STATE/$1.login")" ]; then return 0; fi
-    # A Redis that is down gets its users when it starts. Sentinel starts with those of its file, which only the old login can change.
+    # A Redis that is down gets its users when it starts. Sentinel starts with those of its file, which only the old login can change:
+    # the pod keeps that login, but the earlier password does not last longer for it.
     case $1:$(ask_as "$1" "$STATE/$1.next" localhost ping) in
         sentinel:PONG) ;;
-        sentinel:* | redis:refused | redis:) return 1 ;;
+        *:refused | *:) return 1 ;;
+        sentinel:*) return 0 ;;
     esac
     # Its own Sentinel needs a login that this Redis accepts, whatever the others do.
     if [ "$(ask_as "$1" "$STATE/$1.login" localhost ping)" != refused ]; then

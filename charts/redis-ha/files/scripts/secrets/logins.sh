@@ -117,9 +117,11 @@ follow_login() {
     fi
     if [ "$(cat "$STATE/$1.next")" = "$(cat "$STATE/$1.login")" ]; then return 0; fi
 
+
     case $1:$(ask_as "$1" "$STATE/$1.next" localhost ping) in
         sentinel:PONG) ;;
-        sentinel:* | redis:refused | redis:) return 1 ;;
+        *:refused | *:) return 1 ;;
+        sentinel:*) return 0 ;;
     esac
 
     if [ "$(ask_as "$1" "$STATE/$1.login" localhost ping)" != refused ]; then

@@ -170,6 +170,25 @@ class PasswordChecksTest extends SecretChecks {
         assertThat(sentinelConf(0)).contains("auth-pass mymaster " + NEW);
     }
 
+    @Test
+    void the_old_password_ends_in_time_although_sentinel_is_down_until_after_that() throws IOException {
+        start(PASSWORD);
+        members.kill("sentinel", 0);
+        members.givePasswords(0, BOTH_NEW);
+        round(0);
+        clock(0).advance(OVERLAP);
+        round(0);
+        assertThat(accepts(0, REDIS, "default", OLD)).isFalse();
+        members.sentinel(0);
+        Await.seen("PONG", () -> ask(0, SENTINEL, "PING"));
+
+        round(0);
+
+        assertThat(accepts(0, SENTINEL, "redisha-admin", NEW)).isTrue();
+        assertThat(accepts(0, SENTINEL, "redisha-admin", OLD)).isFalse();
+        assertThat(sentinelConf(0)).contains("sentinel-pass " + NEW);
+    }
+
     /** The guard may be waiting for members that no longer accept the old password. */
     @Test
     void a_member_whose_redis_has_not_started_uses_the_new_password_and_starts_with_it() throws IOException {
