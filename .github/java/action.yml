@@ -21,5 +21,6 @@ runs:
         # The runner's own Maven downloads the newer one.
         mvn -B -q dependency:copy "-Dartifact=org.apache.maven:apache-maven:$VERSION:tar.gz:bin" -DoutputDirectory=.
         shasum -a 512 -c <<<"$SHA512  apache-maven-$VERSION-bin.tar.gz"
-        tar -xzf "apache-maven-$VERSION-bin.tar.gz"
-        echo "$PWD/apache-maven-$VERSION/bin" >>"$GITHUB_PATH"
+        # The ordinary user of the gate cannot enter the runner's home.
+        sudo tar -xzf "apache-maven-$VERSION-bin.tar.gz" -C /opt
+        echo "/opt/apache-maven-$VERSION/bin" >>"$GITHUB_PATH"

@@ -34,7 +34,7 @@ import tools.jackson.databind.ObjectMapper;
 
 /**
  * The benchmarks are no part of the build, so something else has to notice when they fall behind. Each that needs no cluster
- * runs here in its smallest size, and must give a result. That takes minutes and protects no user, so CI runs them in turn.
+ * runs here in its smallest size, and must give a result. That takes minutes and protects no user, so they are in the whole suite.
  */
 class BenchTest {
     @TempDir

@@ -9,7 +9,7 @@ import redisha.support.CommandRun;
 
 /**
  * Prints the findings of validate for each file of manifests in a folder, as 'file rule': all rules about HAProxy, and the errors and
- * warnings of the layers other than {@code ha}. The stage contract of CI compares them with src/test/contract-findings.txt.
+ * warnings of the layers other than {@code ha}. The part contract of CI compares them with src/test/contract-findings.txt.
  */
 public final class ContractFindings {
     private static final Pattern ANNOTATION = Pattern.compile("(?m)^::([a-z]+) [^:\\n]*title=([^:\\n]*)::");
