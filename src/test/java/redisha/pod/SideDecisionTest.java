@@ -46,6 +46,20 @@ class SideDecisionTest {
                     b: follows=far:1 offset=400                                | await       | other=known
                     other: state=replica side=standby term=0 synced=999        | rest        | better=same
                     other: state=replica side=standby term=1 synced=900        | rest        | better=there
+                    other: replid=T history=E.x ticket=K; record b c: yields=K wrote=500 | dial-source | !stream=S !wrote=500
+                    other: replid=T history=E.x ticket=L; record b c: yields=K | rest        | other=unrelated
+                    other: replid=T history=E.x; own: accepts=yes; b c: keys=no | rest        | other=known source=E.x
+                    other: replid=T history=E.x; record: source=; b c: keys=no | rest        | other=known source=E.x
+                    other: replid=T history=E.x replid2=R fork=900             | rest        | other=unrelated
+                    other: replid=T history=E.x; a b c: keys=no; b: loading=1  | rest        | other=unrelated source=D.x
+                    other: loading=1                                           | rest        | !other=known
+                    other: term=3                                              | dial-source | term=3
+                    other: state=replica side=standby term=0 synced=1000       | rest        | better=there
+                    other: state=replica side=standby term=1 synced=999        | rest        | better=there
+                    other: state=replica side=standby keys=no; a: keys=no      | rest        | better=same
+                    other: state=silent; note: forwards=yes                    | rest        | forwards=yes
+                    a: link=down                                               | dial-source | copy=stopped
+                    a: syncing=1                                               | rest        | copy=syncing
                     """)
     void a_member_without_a_link_copies_only_the_source_that_it_knows(String changes, String action, String words)
             throws IOException {
@@ -77,6 +91,9 @@ class SideDecisionTest {
                     a: keys=no offset=1; note: tries=3 retry=1000  | dial-source | tries=4
                     b: keys=no offset=1; note: tries=1 retry=1000  | rest        | !tries=2
                     a: keys=no offset=1 uptime=5; c: side=         | await       | !tries=1
+                    b: keys=no other=silent; note: other=silent since=9 | rest        | since=1000
+                    a: keys=no offset=1; note: tries=3             | rest        | source=D.x
+                    c: source=D.w wrote=460                        | dial-source | other=known
                     """)
     void no_full_sync_from_a_restarted_source_takes_the_last_copy(String changes, String action, String words)
             throws IOException {
@@ -111,6 +128,15 @@ class SideDecisionTest {
                     own: on_disk=; a other: offset=600                            | rest    | reached=500
                     a: state=silent; own: take_over=1                             | rest    | !told=1000
                     record: lifts=2,0@old:1; other: needs=1000                    | rest    | side=standby
+                    b: given=1@far:1 used=1                                       | rest    | !told=1000
+                    record: ordered=1 given=1@far:1; own: take_over=1             | await   | used=0
+                    record: lifts=2,0@far:1; other: needs=1000; b c: side=        | rest    | lifts=2,0@far:1
+                    record: lifts=2,0@far:1; other: state=silent needs=           | rest    | lifts=2,0@far:1
+                    other: state=silent; a: quiet=99; b: quiet=0 follows=far:1    | rest    | !copy=current
+                    record: side=; b: term=1; c: side=source term=2               | begin   | side=source term=2
+                    record: side=; b: side=source term=2; c: term=1               | begin   | side=source term=2
+                    record: side=; c: side=source state=master                    | begin   | side=source
+                    record: side=; own: data=yes; b c: term=1                     | begin   | side=source
                     """)
     void a_standby_keeps_its_link_and_its_role(String changes, String action, String words) throws IOException {
         check(STANDBY + changes, action, words);
@@ -197,6 +223,10 @@ class SideDecisionTest {
                     a: offset=514; b: keys=no                  | compare | side=source
                     a: offset=514; b: replid2=T                | compare | side=source
                     a: offset=1 replid=X; kept: id=S marks=514 | compare | side=source
+                    a: offset=600; b: covers=S                 | join b  | side=source
+                    a: offset=514; note: other=unrelated; b: source=E.x | compare | side=source
+                    a: offset=514; note: other=unrelated       | join b  | side=source
+                    a: offset=514; b: source=E.x               | join b  | side=source
                     """)
     void a_copy_is_compared_with_what_the_successor_had_when_it_became_the_master(
             String changes, String action, String words) throws IOException {
@@ -248,6 +278,12 @@ class SideDecisionTest {
                     other: state=silent; note: heard=985; b c: joins= | begin  | side=source
                     other: state=refusing; b c: joins=                | look   | !side=source
                     other: state=silent; note: heard=985 other=source | begin  | side=standby
+                    other: side=source term=4                         | begin  | side=standby term=4 other=source
+                    other: side=source term=0; own: data=yes          | begin  | side=source
+                    other: state=silent; note: heard=985 other=source; own: data=yes | begin  | side=standby
+                    own: start_as=standby data=yes                    | begin  | side=source
+                    own: start_as=standby; b: state=master            | begin  | side=source
+                    other: state=silent; b: rank=1                    | begin  | side=source
                     """)
     void new_volumes_ask_the_other_side(String changes, String action, String words) throws IOException {
         check(BOTH + "own: start_as=source; a b c: state=silent joins=yes;" + changes, action, words);
@@ -272,6 +308,13 @@ class SideDecisionTest {
                     own: address=; other: state=; a: link=down | force  | !blocks=far:1
                     own: address=; other: state=; a: quiet=0   | cut    | waits=linked !planned=1
                     b c: link=down                             | rest   | waits=behind
+                    other: hears=yes; record: ticket=L         | ask    | ticket=L !ticket=K
+                    other: hears=yes; b: ticket=L term=-1      | ask    | ticket=K
+                    other: needs=1000 lag=5                    | switch | !lifts=1000,5@far:1 !ticket=K
+                    b c: sentinel=gone                         | rest   | waits=majority
+                    other: replid=T history=E.x                | rest   | planned=1
+                    note: orders=; own: now=1001               | await  | told=1001 !planned=1
+                    own: address=; other: state=; a b c: link=down keys=no synced= | force  | term=1
                     """)
     void an_order_is_carried_out_when_nothing_speaks_against_it(String changes, String action, String words)
             throws IOException {
@@ -401,6 +444,8 @@ class SideDecisionTest {
                     a: link=down                                   | dial-source | waits=behind !planned=1
                     a: link=down; other: backlog=600               | dial-source | waits=behind planned=1
                     own: diverged=yes; b c: diverged=yes           | rest        | waits=rejected
+                    other: standbys=2                              | ask         | waits=unheard
+                    other: needs=1000; record: lifts=2,0@far:1     | switch      | covers=S
                     """)
     void a_source_that_cannot_take_writes_is_left_with_one_order(String changes, String action, String words)
             throws IOException {
@@ -424,6 +469,15 @@ class SideDecisionTest {
                     b: loading=1                                    | rest  | waits=loading
                     other: side=standby orders=1 synced=1000 term=0 | rest  | waits=both
                     a b c: keys=no synced=                          | rest  | waits=no-copy
+                    c: planned=1; note: orders=1,t7                 | await | told=1000
+                    other: side=standby orders=1 synced=900 term=0  | force | better=here
+                    other: side=standby orders=1 synced=1000 term=0 waits=planned | force | better=there
+                    other: side=standby synced=1000 term=0          | force | better=there
+                    other: side=standby keys=no; a b c: keys=no synced= | force | better=same
+                    a b c: keys=no                                  | force | term=1
+                    c: side= state=silent; note: told=990           | rest  | waits=missing
+                    c: side= state=silent                           | force | term=1
+                    note: told=990                                  | force | term=1
                     """)
     void only_an_order_after_the_last_sign_of_life_forces_a_promotion(String changes, String action, String words)
             throws IOException {
@@ -439,6 +493,10 @@ class SideDecisionTest {
                     b: ticket=K; own: take_over=0; note: orders= | promote | ticket=K
                     record: ticket=K; other: upto=501            | rest    | waits=planned
                     record: ticket=L                             | rest    | other=standby waits=planned
+                    record: ticket=K; other: covers=T            | rest    | waits=planned
+                    record: ticket=K; other: covers=R; a b c: replid2=R | promote | term=1
+                    record: ticket=K; record b c: term=1         | rest    | other=standby
+                    record: ticket=L; b: ticket=K                | promote | ticket=K
                     """)
     void a_switchover_is_finished_by_the_side_with_the_ticket(String changes, String action, String words)
             throws IOException {
@@ -463,6 +521,12 @@ class SideDecisionTest {
                     a: good=0                              | serve   | !calm=yes
                     own: caller=2; a: needs=1000           | serve   | !side=standby
                     own: caller=2; a: state=replica        | serve   | !side=standby
+                    own: caller=2; other: side=source      | serve   | !side=standby
+                    other: copy=stopped                    | serve   | !calm=yes
+                    other: state=silent side=              | serve   | !calm=yes
+                    other: state=silent side=; a: state=replica link=up | serve   | calm=yes
+                    own: address=; other: state= side=     | serve   | calm=yes
+                    a: good=1                              | serve   | calm=yes
                     """)
     void a_source_steps_down_only_for_the_standby_that_it_names(String changes, String action, String words)
             throws IOException {
@@ -500,6 +564,19 @@ class SideDecisionTest {
                     other: state=silent                                                 | serve     | other=silent
                     b: side=standby term=1 covers=R; a: state=silent; kept: id=R        | step-down | !unique=yes
                     b: side=standby term=1 covers=S; a: state=silent; kept: id=R        | step-down | unique=yes
+                    other: term=1 blocks=near:1 source=D.x state=replica side=source    | serve     | side=source
+                    other: term=0 blocks=near:1 source=D.x                              | serve     | side=source
+                    other: term=1 blocks=near:1 source=F.x; a: keys=no loading=1        | serve     | side=source
+                    other: term=1 blocks=near:1 source=F.x; a: keys=no state=replica    | serve     | side=source
+                    other: term=1 blocks=near:1 source=D.w; own: history=D.x,D.w@1:1:9@1:R:9 | step-down | unique=yes
+                    other: term=1 blocks=near:1 source=D.x replid=S; a: state=replica   | step-down | !unique=yes
+                    b: side=standby term=1 yields=K covers=R; a: needs=1000             | step-down | unique=yes
+                    b: side=standby term=1 yields=K covers=R; a: replid2=R state=replica | step-down | unique=yes
+                    b: side=standby term=1 yields=K covers=S                            | step-down | side=standby
+                    record: term=1 blocks=far:1 source=E.x; a: state=replica            | serve     | other=writable
+                    record: term=1 blocks=far:1 source=F.x; other: keys=no              | block     | other=writable
+                    record: term=1 blocks=far:1 source=F.x; other: history=             | block     | other=writable
+                    record: term=1 blocks=far:1 source=E.x; other: standbys=1; note: other=writable since=980 | block     | blocks=far:1
                     """)
     void a_source_beside_another_master_gives_way_only_to_its_successor(String changes, String action, String words)
             throws IOException {
