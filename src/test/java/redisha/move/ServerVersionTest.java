@@ -21,6 +21,8 @@ class ServerVersionTest {
             redis,  7.0.15,      valkey, 8.1.0,       false
             redis,  8.8.0,       valkey, 9.0.1,       false
             valkey, 9.0.1,       valkey, 9.1.0,       false
+            valkey, 9.1.5,       valkey, 9.2.2,       false
+            valkey, 9.2.2,       valkey, 9.0.9,       true
             redis,  8.8.0,       redis,  255.255.255, false
             redis,  255.255.255, redis,  255.255.255, true
             """)
