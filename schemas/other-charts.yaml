@@ -152,8 +152,6 @@ steps:
 
   valkey-image: &valkey-image
     - profile: {image.(repository|tag): valkey}
-    - when: {image.tag: ""}
-      comment: Before you choose Valkey 9.1 or newer, read 'redisha rules sentinel-keeps-old-votes'.
 
   architecture: &architecture
     - when: {architecture: '(?!(standalone|replication)$|\$).*'}

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 public record ImageVersion(String product, int number) {
     /** Matches the images whose Sentinel counts old votes again after a failover. */
     public static final String KEEPS_OLD_VOTES =
-            "(.*/)?valkey(-sentinel|-bundle)?(:v?(9\\.[1-9]|[1-9]\\d).*|:(9|latest|alpine|trixie)([-@].*)?)?";
+            "(.*/)?valkey(-sentinel|-bundle)?:v?9\\.(1\\.[0-3]|2\\.0-rc\\d)([-_@].*)?";
 
     private static final int NEWEST_MINOR = 99;
 

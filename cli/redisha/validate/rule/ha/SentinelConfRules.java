@@ -41,7 +41,6 @@ final class SentinelConfRules {
     /** The failover-timeout of Sentinel when none is given. */
     private static final long DEFAULT_TIMEOUT = 180_000;
 
-    /** Valkey 9.1 and later, and the tags that follow the newest version. */
     private static final Pattern KEEPS_VOTES = Pattern.compile(ImageVersion.KEEPS_OLD_VOTES);
 
     private static final Pattern WITHOUT_FILE =

@@ -385,12 +385,12 @@ sentinel-cannot-save:
 
 sentinel-keeps-old-votes:
   severity: warning
-  promise: Sentinel does not run on Valkey 9.1 or later.
+  promise: Sentinel does not run on Valkey 9.1.0 to 9.1.3.
   why: >-
-    A Sentinel of Valkey 9.1 keeps the others' votes that the master is down, after a failover or a slow start. When it
+    Such a Sentinel keeps the others' votes that the master is down, after a failover or a slow start. When it
     alone misses answers later, it counts them again and replaces a master that still accepts writes, which can be lost.
-    9.1.2 has this fault, and no later version is known to fix it (SENTINEL SENTINELS shows the flag master_down).
-  remedy: Use Valkey 9.0 for a new release.
+    SENTINEL SENTINELS then shows the flag master_down. Valkey 9.1.4 and 9.2.0 let these votes expire again (sentinel.c).
+  remedy: Use the newest patch of your version of Valkey.
   values: image.tag
 
 group-name-differs:

@@ -152,15 +152,16 @@ sentinel-keeps-old-votes:
     - StatefulSet/cache-server spec.template.spec.containers[sentinel].image: valkey/valkey:9.0.8-alpine
     - StatefulSet/cache-server spec.template.spec.containers[sentinel].image: valkey/valkey:8.1
     - StatefulSet/cache-server spec.template.spec.containers[sentinel].image: redis:9.1
+    - StatefulSet/cache-server spec.template.spec.containers[sentinel].image: valkey/valkeyEACH
+      each: ["", ":9-alpine", ":9.1", ":9.1.4", ":9.1.10-alpine", ":9.2.0"]
     - StatefulSet/cache-server spec.template.spec.containers[sentinel].image: valkey/valkey:9.1.0
       StatefulSet/cache-server spec.replicas: 1
   breaks:
     - StatefulSet/cache-server spec.template.spec.containers[sentinel].image: valkey/valkey:9.1.0
-    - StatefulSet/cache-server spec.template.spec.containers[sentinel].image: valkey/valkey:9-alpine
-    - StatefulSet/cache-server spec.template.spec.containers[sentinel].image: valkey/valkey
+    - StatefulSet/cache-server spec.template.spec.containers[sentinel].image: valkey/valkey:9.1.3-alpine
+    - StatefulSet/cache-server spec.template.spec.containers[sentinel].image: valkey/valkey:9.2.0-rc2
   mutants:
-    - StatefulSet/orders-redis-ha-server spec.template.spec.containers[sentinel].image: valkey/valkey:9.1-alpine
-    - StatefulSet/orders-redis-ha-server spec.template.spec.containers[sentinel].image: valkey/valkey:9.2.1
+    - StatefulSet/orders-redis-ha-server spec.template.spec.containers[sentinel].image: valkey/valkey:9.1.1-alpine
 
 group-name-differs:
   of: [members, services, proxies]
