@@ -1,4 +1,4 @@
-<#-- A customCommand or customArgs that gets the other half of "sh SCRIPT", although it may be meant for the server. -->
+<#-- A customCommand or customArgs that erases data, or gets the other half of "sh SCRIPT" although it may be meant for the server. -->
 <#import "lib.ftl" as c>
 <#import "../objects/start.ftl" as start>
 
@@ -20,6 +20,13 @@
             + "]. If they are for a shell, set it to [sh]."/>
   </#if>
 </#macro>
+
+<#list ["customCommand", "customArgs"] as key>
+  <#if (values.redis[key]![])?join(" ")?contains("--preload-file")>
+    <@c.error "preload-file", "redis." + key, "has --preload-file, which would erase at every start all writes since the last one",
+        "Remove it. To begin with a dump, use the section restore or 'redisha restore'."/>
+  </#if>
+</#list>
 
 <#if !start.isForRedis(values.redis)>
   <@half "redis", values.redis, "/readonly-config/redis_start.sh", "sh, /readonly-config/redis_start.sh", "redis-server"/>
