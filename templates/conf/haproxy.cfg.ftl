@@ -84,6 +84,10 @@ global
   # Lua sees booleans as in all earlier versions of HAProxy.
   tune.lua.bool-sample-conversion pre-3.1-bug
 .endif
+.if feature(LUA) && version_atleast(3.5)
+  # Otherwise HAProxy may move into an empty folder, where Lua reaches neither its sockets nor the Secrets.
+  chroot /
+.endif
 .if feature(LUA)
   # The settings of the Lua scripts. Times are in milliseconds.
   setenv REDISHA_MEMBERS [=release.replicas]

@@ -96,6 +96,13 @@ class HaproxyConfigTest {
                 .doesNotContain(" inter 250ms");
     }
 
+    /** HAProxy 3.5 would move into an empty folder. Older versions do not start with this line unless they run as root. */
+    @Test
+    void lua_keeps_its_sockets_and_secrets_in_reach() {
+        assertThat(text(Variant.PLAIN.release()).lines().filter(line -> !line.contains("#")))
+                .containsSequence(".if feature(LUA) && version_atleast(3.5)", "  chroot /", ".endif");
+    }
+
     /** HAProxy 3.4 refuses 'track' together with 'init-state', and the tests would not see a line that 2.6 skips. */
     @Test
     void everyVersionReadsTheSameLines() {
