@@ -21,10 +21,13 @@ if [ "$BY_NAME" = false ]; then OWN=$(getent ahosts "${OWN%%.*}" | awk 'NR == 1 
 
 # ask PASSWORD TLS PORT HOST COMMAND...
 ask() (
-    local tls="$2" port="$3"
+    local tls="$2" port="$3" any_name=
     if [ -n "$1" ]; then export REDISCLI_AUTH="$1"; fi
     shift 3
-    timeout 2 redis-cli ${tls:+--tls --cert "$TLS_CERT" --key "$TLS_KEY" ${TLS_CA:+--cacert "$TLS_CA"}} -p "$port" -h "$@" 2>/dev/null
+    # As in lib/connect.sh, which this pod does not have: only the CA is checked.
+    if [ -n "$tls" ] && redis-cli --no-verify-hostname --version >/dev/null 2>&1; then any_name=--no-verify-hostname; fi
+    timeout 2 redis-cli ${any_name:+"$any_name"} ${tls:+--tls --cert "$TLS_CERT" --key "$TLS_KEY" ${TLS_CA:+--cacert "$TLS_CA"}} \
+        -p "$port" -h "$@" 2>/dev/null
 )
 
 # find_master: another member that a Sentinel names, that is a master, and that has no other branch of the data than this volume.

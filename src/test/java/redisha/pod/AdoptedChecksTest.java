@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redisha.support.Await;
 
 /** A pod of DandyDeveloper's chart has no guard, so it starts only as a replica of a master with its data, and hands over by itself. */
@@ -44,6 +47,24 @@ class AdoptedChecksTest extends MemberChecks {
         assertThat(startPod()).isEmpty();
 
         assertThat(file(1, "conf/redis.conf")).exists();
+    }
+
+    /** From 8.12 on, redis-cli wants the address that it dials in the certificate. Older ones refuse the option that ends that. */
+    @ParameterizedTest
+    @ValueSource(strings = {"*--no-verify-hostname*) ;; *--tls*) exit 1", "*--no-verify-hostname*) exit 1"})
+    void with_tls_it_finds_a_master_whose_address_the_certificate_lacks(String refusal) throws IOException {
+        startMaster();
+        Path settings = members.home(1).resolve("readonly-config/settings.sh");
+        write(
+                settings,
+                Files.readString(settings) + "REDIS_TLS=--tls SENTINEL_TLS=--tls TLS_CERT=c TLS_KEY=k TLS_CA=\n");
+        // The servers have no TLS, so its options are left out.
+        String withoutTls = "until [ $1 = -p ] || [ $1 = --version ]; do shift; done";
+        before(1, "redis-cli", "case $* in " + refusal + " ;; esac; " + withoutTls);
+
+        assertThat(startPod()).isEmpty();
+
+        assertThat(file(1, "conf/redis.conf")).content().contains("replicaof " + members.address(0));
     }
 
     @Test
