@@ -87,6 +87,32 @@ class OwnStateChecksTest extends SecretChecks {
     }
 
     @Test
+    void an_outside_replica_may_choose_how_its_copy_is_packed() throws IOException {
+        start(OPEN);
+
+        closeGate("aa.old");
+
+        assertThat(List.of("compression", "rdb-no-compress"))
+                .noneMatch(option -> ask(0, REDIS, "REPLCONF " + option + " 1").startsWith("NOPERM"));
+    }
+
+    /** Redis has deprecated rules for the first argument of a command. */
+    @Test
+    void a_redis_that_refuses_to_hide_outside_replicas_keeps_its_gate_and_is_asked_once() throws IOException {
+        start(OPEN);
+        before(0, "redis-cli", "case $* in *localhost) sed 's/+replconf|/+removed|/g' | real \"$@\"; exit ;; esac");
+
+        assertThat(closeGate("aa.old")).containsOnlyOnce("cannot hide outside replicas");
+
+        assertThat(inPod(0, ROUND)).isEmpty();
+        assertThat(ask(0, REDIS, "SET key value")).isEqualTo("OK");
+        assertThat(setting(0, "masteruser")).isEqualTo("open@aa.old");
+        assertThat(askAs(0, REDIS, "open@aa.old", "none", "REPLCONF listening-port 1"))
+                .isEqualTo("OK");
+        assertDoorIsClosed();
+    }
+
+    @Test
     void behind_the_closed_door_no_stranger_gives_orders_or_sends_messages() throws IOException {
         start(OPEN);
 
@@ -166,10 +192,10 @@ class OwnStateChecksTest extends SecretChecks {
         Await.seen("PONG", () -> ask(1, SENTINEL, "PING"));
     }
 
-    private void closeGate(String history) throws IOException {
+    private String closeGate(String history) throws IOException {
         Files.writeString(members.data(0).resolve("conf/gate"), "closed\n");
         Files.writeString(members.data(0).resolve("conf/history"), history + "\n");
-        inPod(0, ROUND);
+        return inPod(0, ROUND);
     }
 
     private void assertDoorIsClosed() {
