@@ -5,7 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
 import redisha.finding.UserError;
-import redisha.model.KubeVersion;
+import redisha.manifest.KubeVersion;
 import redisha.values.MergedValues;
 
 /**

@@ -15,7 +15,7 @@ import redisha.chart.ChartMaker;
 import redisha.chart.ChartRequest;
 import redisha.finding.Finding;
 import redisha.finding.UserError;
-import redisha.model.KubeVersion;
+import redisha.manifest.KubeVersion;
 import redisha.model.Target;
 import redisha.update.Update.Purpose;
 import redisha.values.GivenValues;

@@ -11,7 +11,7 @@ import redisha.finding.Finding;
 import redisha.finding.Position;
 import redisha.finding.Severity;
 import redisha.finding.UserError;
-import redisha.model.KubeVersion;
+import redisha.manifest.KubeVersion;
 import redisha.model.Target;
 import redisha.move.ReleaseRenderer;
 import redisha.validate.Validation;

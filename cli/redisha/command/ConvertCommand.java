@@ -12,7 +12,7 @@ import redisha.convert.Conversion;
 import redisha.finding.Finding;
 import redisha.finding.Secret;
 import redisha.finding.UserError;
-import redisha.model.KubeVersion;
+import redisha.manifest.KubeVersion;
 import redisha.model.Target;
 import redisha.values.GivenValues;
 

@@ -14,8 +14,8 @@ import redisha.capacity.schedule.Cluster;
 import redisha.capacity.schedule.ReleasePods;
 import redisha.capacity.schedule.ReleasePodsReader;
 import redisha.finding.UserError;
+import redisha.manifest.KubeVersion;
 import redisha.manifest.Manifest;
-import redisha.model.KubeVersion;
 import redisha.model.Target;
 
 /** The name of a release, its namespace, and the version and APIs of its cluster. */

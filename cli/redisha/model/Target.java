@@ -5,6 +5,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import redisha.finding.Shown;
 import redisha.finding.UserError;
+import redisha.manifest.KubeVersion;
 
 /**
  * Where a release goes: its name and namespace, and what the cluster offers.

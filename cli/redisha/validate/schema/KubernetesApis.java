@@ -81,6 +81,7 @@ final class KubernetesApis {
              ValidatingAdmissionPolicyBinding
             networking.k8s.io/v1beta1 37 networking.k8s.io/v1 IPAddress ServiceCIDR
             storage.k8s.io/v1beta1 37 storage.k8s.io/v1 VolumeAttributesClass
+            resource.k8s.io/v1beta1 38 resource.k8s.io/v1 DeviceClass ResourceClaim ResourceClaimTemplate ResourceSlice
             flowcontrol.apiserver.k8s.io/v1beta3 32 flowcontrol.apiserver.k8s.io/v1 FlowSchema\
              PriorityLevelConfiguration
             """

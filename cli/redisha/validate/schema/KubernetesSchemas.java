@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import redisha.finding.Finding;
 import redisha.manifest.Field;
+import redisha.manifest.KubeVersion;
 import redisha.manifest.Manifest;
 import redisha.manifest.Workload;
 import redisha.yaml.Tree;
@@ -21,9 +22,9 @@ import redisha.yaml.Tree;
  */
 public final class KubernetesSchemas {
     /** 28 stands for Kubernetes 1.28. */
-    public static final int OLDEST_MINOR = 28;
+    public static final int OLDEST_MINOR = KubeVersion.OLDEST.minor();
 
-    public static final int NEWEST_MINOR = 37;
+    public static final int NEWEST_MINOR = KubeVersion.NEWEST.minor();
 
     /** The ids of all that a check may find. */
     public static final List<String> RULES = List.of(

@@ -3,13 +3,14 @@ package redisha.schemas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import redisha.manifest.KubeVersion;
 
 /**
  * One minor version of Kubernetes.
  *
- * <p>Two have no models of their own. 1.29 is 1.30 without the fields that came later. 1.37 is 1.36 with what changed in
- * between, as the Go types of k8s.io/api v0.36.0 and v0.37.4 say; once the official Java client has a release for 1.37, that
- * takes their place.
+ * <p>Two have no models of their own. 1.29 is 1.30 without the fields that came later. 1.38 is 1.37 with what changed in
+ * between, as the OpenAPI files of Kubernetes v1.37.4 and v1.38.0 say; once the official Java client has a release for 1.38,
+ * that takes their place.
  *
  * @param number 28 stands for 1.28
  * @param models the folder of the models it is read from
@@ -30,15 +31,16 @@ record Minor(int number, String models, List<String> without, Optional<String> m
             "V1ValidatingAdmissionPolicyBinding",
             "V1VolumeMount.recursiveReadOnly");
 
-    private static final List<String> WENT_WITH_37 = List.of(
-            "V1Device.nodeAllocatableResourceMappings",
-            "V1NodeAllocatableResourceClaimStatus.resources",
-            "V1beta1IPAddress",
-            "V1beta1ServiceCIDR",
-            "V1beta1VolumeAttributesClass");
+    private static final List<String> WENT_WITH_38 = List.of(
+            "V1PodStatus.nodeAllocatableResourceClaimStatuses",
+            "V1PodStatus.volumeHealth",
+            "V1beta1DeviceClass",
+            "V1beta1ResourceClaim",
+            "V1beta1ResourceClaimTemplate",
+            "V1beta1ResourceSlice");
 
-    static final int OLDEST = 28;
-    static final int NEWEST = 37;
+    static final int OLDEST = KubeVersion.OLDEST.minor();
+    static final int NEWEST = KubeVersion.NEWEST.minor();
 
     static List<Minor> all() {
         List<Minor> all = new ArrayList<>();
@@ -46,7 +48,7 @@ record Minor(int number, String models, List<String> without, Optional<String> m
             all.add(
                     switch (number) {
                         case 29 -> new Minor(29, "1.30", CAME_WITH_30, Optional.empty());
-                        case 37 -> new Minor(37, "1.36", WENT_WITH_37, Optional.of("kubernetes-1.37.json"));
+                        case 38 -> new Minor(38, "1.37", WENT_WITH_38, Optional.of("kubernetes-1.38.json"));
                         default -> new Minor(number, "1." + number, List.of(), Optional.empty());
                     });
         }

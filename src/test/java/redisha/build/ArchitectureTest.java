@@ -36,7 +36,7 @@ class ArchitectureTest {
             manifest | finding yaml | -
             repository | finding yaml manifest | -
             values   | finding redis yaml | -
-            model    | finding | -
+            model    | finding manifest | -
             render   | finding redis yaml manifest values model | freemarker
             check    | finding redis yaml manifest values model render validate | -
             chart    | finding redis yaml manifest values model render check | org.apache.commons.compress

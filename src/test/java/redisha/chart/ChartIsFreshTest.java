@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import redisha.model.KubeVersion;
+import redisha.manifest.KubeVersion;
 import redisha.model.Project;
 import redisha.support.ProjectVersion;
 import redisha.values.MergedValues;

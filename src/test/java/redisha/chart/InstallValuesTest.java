@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import redisha.finding.UserError;
-import redisha.model.KubeVersion;
+import redisha.manifest.KubeVersion;
 
 /** What the real Helm takes at the install, and what it refuses. */
 @Tag("slow")

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import redisha.cluster.MockCluster;
-import redisha.model.KubeVersion;
+import redisha.manifest.KubeVersion;
 import redisha.support.Namespace;
 import redisha.support.OfflineHelm;
 import redisha.values.Profile;

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import redisha.command.Main;
-import redisha.model.KubeVersion;
+import redisha.manifest.KubeVersion;
 import redisha.support.Cases;
 import redisha.yaml.YamlWriter;
 

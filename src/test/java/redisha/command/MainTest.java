@@ -61,7 +61,7 @@ class MainTest {
         assertThat(out.toString(UTF_8))
                 .matches("redisha \\S+\nJava "
                         + Pattern.quote(System.getProperty("java.runtime.version"))
-                        + "\nKubernetes schemas 1\\.28 to 1\\.37\nvalues of the redis-ha chart 4\\.39\\.0\n");
+                        + "\nKubernetes schemas 1\\.28 to 1\\.38\nvalues of the redis-ha chart 4\\.39\\.0\n");
     }
 
     @Test
@@ -147,7 +147,7 @@ class MainTest {
     void with_a_clock_the_report_has_the_duration() {
         assertThat(onTerminal(80, "validate", "--set", "replicas=5", "--only", "schema"))
                 .isZero();
-        assertThat(out.toString(UTF_8)).contains(" objects, no findings (Kubernetes 1.37, 41 ms)\n");
+        assertThat(out.toString(UTF_8)).contains(" objects, no findings (Kubernetes 1.38, 41 ms)\n");
     }
 
     @Test

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import redisha.check.Checks;
 import redisha.finding.Finding;
-import redisha.model.KubeVersion;
+import redisha.manifest.KubeVersion;
 import redisha.model.Release;
 import redisha.model.Target;
 import redisha.render.Derivation;

@@ -10,7 +10,7 @@ import redisha.capacity.schedule.Admission;
 import redisha.capacity.schedule.Cluster;
 import redisha.capacity.schedule.ReleasePods;
 import redisha.capacity.schedule.ReleasePodsReader;
-import redisha.model.KubeVersion;
+import redisha.manifest.KubeVersion;
 import redisha.model.Target;
 import redisha.render.Renderer;
 import redisha.values.GivenValues;

@@ -25,7 +25,7 @@ class BundleTest {
             .manifests();
 
     @ParameterizedTest
-    @ValueSource(ints = {28, 29, 30, 31, 32, 33, 34, 35, 36, 37})
+    @ValueSource(ints = {28, 29, 30, 31, 32, 33, 34, 35, 36, 37, 38})
     void every_model_refuses_unknown_keys_and_every_reference_leads_to_a_definition(int minor) throws IOException {
         JsonNode definitions =
                 new ObjectMapper().readTree(new Bundle(minor).json()).get("$defs");
@@ -60,6 +60,7 @@ class BundleTest {
             delimiter = '|',
             textBlock =
                     """
+                    38 |
                     37 |
                     35 | MutatingAdmissionPolicy 36, MutatingAdmissionPolicyBinding 36
                     33 | MutatingAdmissionPolicy 36, MutatingAdmissionPolicyBinding 36, DeviceClass 34, ResourceClaim 34, ResourceClaimTemplate 34, ResourceSlice 34, VolumeAttributesClass 34

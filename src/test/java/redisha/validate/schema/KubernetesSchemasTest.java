@@ -276,6 +276,10 @@ class KubernetesSchemasTest {
                     STS | volumeMounts: [{name: a, mountPath: /, bindMountOptions: [noexec]}] | 36 | 37
                     POD | evictionResponders: [{name: example.org/a, priority: 5}] | 36 | 37
                     SPEC | updateStrategy: {type: Recreate}                  | 36 | 37
+                    STS | securityContext: {cgroupOptions: {mountMode: ReadOnly}} | 37 | 38
+                    STS | hostCgroupNamespace: false                        | 37 | 38
+                    POD | podNetwork: Default                               | 37 | 38
+                    POD | securityContext: {seccompProfile: {type: OCI}}    | 37 | 38
                     """)
     void a_key_of_a_later_minor_is_no_spelling_mistake(String frame, String yaml, int before, int since) {
         Manifest manifest = Objects.one(frame(frame).formatted(yaml));
@@ -332,7 +336,7 @@ class KubernetesSchemasTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {27, 38, 0, -1})
+    @ValueSource(ints = {27, 39, 0, -1})
     void there_are_no_schemas_for_other_minors(int minor) {
         assertThatThrownBy(() -> KubernetesSchemas.of(minor))
                 .isInstanceOf(IllegalArgumentException.class)

@@ -1,14 +1,14 @@
-package redisha.model;
+package redisha.manifest;
 
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import redisha.finding.UserError;
 
-/** A Kubernetes minor release that redisha knows: 1.28 to 1.37. */
+/** A Kubernetes minor release that redisha knows. */
 public record KubeVersion(int minor) implements Comparable<KubeVersion> {
     private static final int FIRST = 28;
-    private static final int LATEST = 37;
+    private static final int LATEST = 38;
     private static final Pattern FORM = Pattern.compile("v?1\\.(\\d{1,3})(\\.\\d+)?([-+].*)?");
 
     public static final KubeVersion OLDEST = new KubeVersion(FIRST);
