@@ -4,12 +4,8 @@
 auth: false
 
 image:
-  # DandyDeveloper's chart has 8.8.0, in which a flaw with TLS lets an attacker run code (CVE-2026-81934).
-  tag: 8.8.4-alpine
-
-exporter:
-  # The version in DandyDeveloper's chart.
-  tag: v1.86.0
+  # The newest patch of the branch of DandyDeveloper's chart 4.39.0. In its 8.8.0, a flaw with TLS lets an attacker run code (CVE-2026-81934).
+  tag: 8.8.6-alpine
 
 rbac:
   # The pods get rights in the Kubernetes API, which nothing in them uses.
@@ -152,9 +148,6 @@ haproxy:
   networkPolicy:
     # With a network policy, HAProxy cannot reach NodeLocal DNS or the DNS of OpenShift.
     egressRules: []
-  image:
-    # Gets fixes until January 2027.
-    tag: 3.3.10-alpine
   serviceAccount:
     # The pods get a token for the Kubernetes API, which HAProxy does not use.
     automountToken: true

@@ -34,7 +34,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: ./.github/java
         with: {cache: maven}
       - name: The registries have the images
@@ -53,13 +53,13 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: ./.github/java
         with: {cache: maven}
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - run: .github/as-root .ci/run
       - if: failure()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: logs-of-gate
           path: target/failures/
@@ -71,7 +71,7 @@ jobs:
     outputs:
       names: ${{ steps.list.outputs.names }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       # The part contract needs files that are not in this repository.
       - id: list
         run: echo "names=$(.ci/run --parts | grep -vx contract | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
@@ -85,14 +85,14 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: ./.github/java
         with: {cache: maven}
       - if: startsWith(matrix.part, 'cluster-')
         run: kind create cluster --wait 3m --config .github/kind.yaml
       - run: .github/as-root .ci/run ${{ matrix.part }}
       - if: failure()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: logs-of-${{ matrix.part }}
           path: target/failures/
@@ -103,7 +103,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: ./.github/java
         with: {cache: maven}
       # Fails for an erased copy, a false report after ordinary events, and too many older winners or other false reports (docs/internals/copies.md).
@@ -115,7 +115,7 @@ jobs:
       - if: ${{ !cancelled() }}
         run: .github/as-root ./verify servers '-Dtest=PairComparisonTest#a_random_story' "-Dseed=${GITHUB_RUN_NUMBER}00"
       - if: failure()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: logs-of-new-seeds
           path: target/failures/

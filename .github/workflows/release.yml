@@ -24,7 +24,7 @@ jobs:
     # A release without archives for macOS is better than none.
     continue-on-error: ${{ startsWith(matrix.system, 'macos') }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - name: The version in pom.xml is that of the tag
         run: grep -Fx "  <version>${GITHUB_REF_NAME#v}</version>" pom.xml
       - name: The address of the project
@@ -37,7 +37,7 @@ jobs:
       # All artifacts are downloaded into one folder at the same time, so no two may have a file of the same name.
       - if: matrix.system != 'ubuntu-24.04'
         run: cd target/release && rm checksums.txt redisha.yaml redisha-*.jar redisha-*-sbom.json redis-ha-*.tgz
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: release-${{ matrix.system }}
           path: target/release/
@@ -53,8 +53,8 @@ jobs:
     env:
       GH_TOKEN: ${{ github.token }}
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/download-artifact@v7
+      - uses: actions/checkout@v7
+      - uses: actions/download-artifact@v8
         with:
           pattern: release-*
           path: release
@@ -69,7 +69,7 @@ jobs:
         with:
           subject-path: release/*
       # This action has no tag for its major version.
-      - uses: sigstore/cosign-installer@v4.1.2
+      - uses: sigstore/cosign-installer@v4.1.4
       - name: The image and the chart
         run: |
           docker login ghcr.io -u "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"

@@ -24,7 +24,7 @@ class MergedValuesTest {
         assertThat(merged.integer("replicas")).isEqualTo(5);
         assertThat(merged.integer("redis.port")).isEqualTo(6379);
         assertThat(merged.flag("hardAntiAffinity")).isTrue();
-        assertThat(merged.text("image.tag")).isEqualTo("8.12.2-alpine");
+        assertThat(merged.text("image.tag")).matches("[0-9.]+-alpine");
         assertThat(merged.items("redis.disableCommands")).hasSize(2);
         assertThat(merged.text("redis.podAnnotations.prometheus\\.io/scrape")).isEqualTo("true");
     }

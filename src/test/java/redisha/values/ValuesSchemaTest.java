@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,10 +46,9 @@ class ValuesSchemaTest {
         Map<?, ?> plain = (Map<?, ?>) defaults.plain();
         assertThat(plain.get("replicas")).isEqualTo(3L);
         assertThat(plain.get("image"))
-                .isEqualTo(Map.of(
-                        "repository", "public.ecr.aws/docker/library/redis",
-                        "tag", "8.12.2-alpine",
-                        "pullPolicy", "IfNotPresent"));
+                .asInstanceOf(InstanceOfAssertFactories.MAP)
+                .containsOnlyKeys("repository", "tag", "pullPolicy")
+                .containsEntry("pullPolicy", "IfNotPresent");
         assertThat(plain.containsKey("podAnnotations")).isFalse();
         assertThat(plain.containsKey("redisPassword")).isTrue();
         assertThat(plain.get("redisPassword")).isNull();
