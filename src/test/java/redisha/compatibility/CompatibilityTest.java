@@ -84,10 +84,7 @@ class CompatibilityTest {
     void an_installed_release_updates_in_place(ReleasedVersion version, String release) throws IOException {
         Path installed = Files.writeString(folder.resolve("old.yaml"), version.rendering(release));
         Manifests before = read(Files.readString(installed));
-        // The upgrade steps: write out the defaults that have changed.
-        String steps = " --set redis.config.maxmemory-policy=volatile-lru,auth="
-                + Files.readString(installed).contains("name: redisha-passwords");
-        String command = ReleasedVersion.releases().get(release) + steps + " --from " + installed;
+        String command = ReleasedVersion.releases().get(release) + " --from " + installed;
         Manifests after = read(applies(command, installed).out());
 
         assertThat(redisVersion(after)).isGreaterThanOrEqualTo(redisVersion(before));

@@ -38,7 +38,7 @@ class UpgradeClusterTest {
     @Test
     void an_open_release_is_updated_rolled_back_and_updated_again() throws IOException {
         try (Namespace namespace = Namespace.create()) {
-            String released = released("default", namespace);
+            String released = released("open", namespace);
             String today = today(namespace, "--set auth=false");
             install(namespace, released);
             CountingClients clients = new CountingClients(namespace, "redis-ha", "");

@@ -176,7 +176,7 @@ class RecordVolumesTest {
         Files.writeString(content.resolve("backup.txt"), saved);
         Members.Outcome job = members.runText(
                 2,
-                "sh /readonly-config/backup.sh dump && OWNER=prod_cache KEEP=1 STORE=%s sh /readonly-config/backup.sh store"
+                "sh /readonly-config/backup.sh dump && OWNER=prod_cache CLUSTER_CA=east KEEP=1 STORE=%s sh /readonly-config/backup.sh store"
                         .formatted(content.resolve("backups")));
         assertThat(job.code()).as(job.output()).isZero();
 

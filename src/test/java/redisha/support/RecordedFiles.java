@@ -28,14 +28,13 @@ public record RecordedFiles(Path folder) {
         }
     }
 
-    /** In the recordings of 1.10.0, which are never rewritten, a base can itself be a diff. */
     public String read(String name) throws IOException {
         if (isWhole(name)) {
             return Files.readString(folder.resolve(name));
         }
         List<String> diff = Files.readAllLines(folder.resolve(name + DIFF));
         String base = diff.get(0).substring(BASE.length());
-        List<String> lines = new ArrayList<>(read(base).lines().toList());
+        List<String> lines = new ArrayList<>(Files.readAllLines(folder.resolve(base)));
         int at = 0;
         for (String line : diff.subList(2, diff.size())) {
             Matcher hunk = HUNK.matcher(line);

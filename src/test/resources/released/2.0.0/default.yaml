@@ -39,9 +39,9 @@ data:
     REPLICATION_PORT=6379
     MONITORED_PORT=6379
     PEER_PORT=26379
-    REDIS_SECRET=""
-    SENTINEL_SECRET=""
-    REDIS_ACCESS=open
+    REDIS_SECRET=redis-ha
+    SENTINEL_SECRET=
+    REDIS_ACCESS=password
     REDIS_ACCESS_WRITTEN=false
     SENTINEL_ACCESS=open
     SENTINEL_ACCESS_WRITTEN=false
@@ -57,10 +57,16 @@ data:
     JOIN_HOST=
   connect.sh: |
     # connect.sh in redisha's templates/scripts/lib has the comments.
-    # shellcheck shell=sh disable=SC3043
+    # shellcheck shell=sh source=/dev/null disable=SC3043
+
+
+    if [ -r /data/conf/scripts/redis.conf ]; then . /data/conf/scripts/settings.sh; fi
 
 
     STATE=/run/redisha/state
+
+
+    case $PATH in /usr/local/sbin:*) PATH=${PATH#*:}:/usr/local/sbin ;; esac
 
 
     if [ -n "${AUTH_FILE-}" ]; then IFS= read -r AUTH <"$AUTH_FILE" || true; fi
@@ -332,9 +338,10 @@ data:
 
 
     with_passwords() {
-        local login_user login_password of_sentinel
+        local login_user login_password of_sentinel=
         read_login sentinel
-        of_sentinel=${login_password?}
+
+        if [ "${login_user?}" = default ]; then of_sentinel=${login_password?}; fi
         read_login redis
         AUTH=$login_password SENTINELAUTH=$of_sentinel awk '
             function quoted(text) {
@@ -358,11 +365,21 @@ data:
     }
 
 
+    is_outdated() {
+        [ "$(cat /readonly-config/settings.sh)" != "$(cat "${SCRIPTS:-/readonly-config}/settings.sh")" ]
+    }
+
+
+    config_file() {
+        if is_outdated; then echo "$SCRIPTS/$1.conf"; else echo "/readonly-config/$1.conf"; fi
+    }
+
+
     server_config() {
         if follows_secrets; then
-            with_passwords "/readonly-config/$1.conf" | with_secrets "$1" | if [ "$1" = sentinel ]; then with_any_name; else cat; fi
+            with_passwords "$(config_file "$1")" | with_secrets "$1" | if [ "$1" = sentinel ]; then with_any_name; else cat; fi
         else
-            { cat "/readonly-config/$1.conf"; forgotten_passwords "$1"; } | with_passwords -
+            { cat "$(config_file "$1")"; forgotten_passwords "$1"; } | with_passwords -
         fi
     }
 
@@ -432,13 +449,59 @@ data:
         if (is_scheduled) return "scheduled"
         return rewrites ? "rewriting" : "cramped"
     }
+  cli.sh: |
+    #!/bin/sh
+    # cli.sh in redisha's templates/scripts/hooks has the comments.
+
+    # shellcheck source=/dev/null disable=SC2154
+
+
+    PATH=$PATH:
+    PATH=${PATH#*"${0%/*}":}
+    PATH=${PATH%:}
+    if [ -n "${REDISCLI_AUTH+given}${VALKEYCLI_AUTH+given}" ]; then exec redis-cli "$@"; fi
+
+    export SCRIPTS=/health
+    . /health/redisha.sh
+
+
+    is_ours() {
+        case $1 in localhost | 127.0.0.1 | ::1) return 0 ;; esac
+        case ${1#"${1%%.*}"} in
+            '' | ".$NAMESPACE" | ".$NAMESPACE.svc" | ".$NAMESPACE.svc".*)
+                case ${1%%.*} in "$FULL_NAME" | "$FULL_NAME-haproxy" | "$FULL_NAME"-announce-[0-9]*) return 0 ;; esac
+                ;;
+        esac
+        [ -n "$(member_at "$1")" ]
+    }
+
+
+    port='' before=
+    for word; do
+        case $before in
+            -h) is_ours "$word" || exec redis-cli "$@" ;;
+            -p) port=$word ;;
+        esac
+        case $word in
+            -a | --pass | --askpass | --user | -u | -s | --cluster) exec redis-cli "$@" ;;
+            -*) ;;
+            *) case $before in -*) ;; *) break ;; esac ;;
+        esac
+        before=$word
+    done
+
+    if [ "$port" = "$SENTINEL_PORT" ]; then read_login sentinel; else read_login redis; fi
+    if [ -n "$login_password" ]; then
+        export REDISCLI_AUTH="$login_password"
+        set -- --user "$login_user" "$@"
+    fi
+    exec redis-cli "$@"
   redis_liveness.sh: |
     #!/bin/sh
     # redis_liveness.sh in redisha's templates/scripts/hooks has the comments.
 
     # shellcheck source=/dev/null
     if [ ! -e /data/conf/redis.conf ] || [ -e /data/conf/rewrite.socket ]; then exit 0; fi
-    . /health/earlier_copy.sh
     SCRIPTS=/health && . "$SCRIPTS/redisha.sh"
     if is_stuck; then echo 'Another member is the master now, and Redis still runs a script.' && exit 1; fi
     unset LIMIT
@@ -447,7 +510,6 @@ data:
     #!/bin/sh
     # redis_readiness.sh in redisha's templates/scripts/hooks has the comments.
     # shellcheck source=/dev/null
-    . /health/earlier_copy.sh
     [ ! -e /data/conf/ready ] || exit 0
 
 
@@ -543,23 +605,9 @@ data:
         mend_config &
         wait $!
     done
-  sentinel_readiness.sh: |
+  adopted_hand_over.sh: |
     #!/bin/sh
-    # sentinel_readiness.sh in redisha's templates/scripts/earlier has the comments.
-    exec sh /health/sentinel_liveness.sh
-  earlier_copy.sh: |
-    # earlier_copy.sh in redisha's templates/scripts/earlier has the comments.
-
-    # shellcheck shell=sh
-    if [ ! -e /readonly-config/redisha.sh ] && [ -d /data/conf/scripts ] && [ ! -e /data/conf/scripts/saved ]; then
-        rm -rf /data/earlier-scripts.new
-        if cp -R /data/conf/scripts /data/earlier-scripts.new && sync /data/earlier-scripts.new/* && rm -rf /data/earlier-scripts; then
-            mv /data/earlier-scripts.new /data/earlier-scripts && touch /data/conf/scripts/saved
-        fi
-    fi 2>/dev/null || true
-  earlier_hand_over.sh: |
-    #!/bin/sh
-    # earlier_hand_over.sh in redisha's templates/scripts/earlier has the comments.
+    # adopted_hand_over.sh in redisha's templates/scripts/adopted has the comments.
 
     # shellcheck source=/dev/null disable=SC3043
     set -eu
@@ -602,9 +650,7 @@ data:
         [ "${SUCCESSOR:-$ADDRESS}" != "$ADDRESS" ]
     }
 
-    if ! has_no_guard; then
-        await test -e /data/conf/stopped || true
-    elif [ "$REPLICAS" -gt 1 ] && [ "$(redis_at localhost role | head -n 1)" = master ]; then
+    if [ "$REPLICAS" -gt 1 ] && [ "$(redis_at localhost role | head -n 1)" = master ]; then
         printf '%s\n' "publish redisha:hand-over $ADDRESS" "client pause $((HAND_OVER_SECONDS * 1000)) write" | redis_at localhost >/dev/null
         if await replicas_have_all_writes && await begin_failover && await find_successor; then
             printf '%s\n' "replicaof $SUCCESSOR $REPLICATION_PORT" 'client kill type normal' 'client unpause' | redis_at localhost >/dev/null
@@ -798,12 +844,12 @@ data:
     if [ -e /readonly/haproxy_secrets.lua ]; then
         { echo "local SKEW = $SKEW"; cat /readonly/haproxy_secrets.lua; } >/data/haproxy_secrets.lua
     fi
-    if [ -e /readonly/haproxy_hold.lua ]; then cat /readonly/haproxy_hold.lua >/data/hold.lua; fi
+
 
 
     if [ -n "$REDIS_TLS$JOIN_TLS$SENTINEL_TLS" ]; then
         check_certificates
-        (umask 077 && { cat "$TLS_CERT" && echo && cat "$TLS_KEY"; } >/data/client.pem)
+        (umask 077 && { cat "$TLS_CERT" && echo && cat "$TLS_KEY"; } >/data/client.pem && cat /data/client.pem >/data/front.pem)
     fi
   haproxy_main.lua: |
     -- haproxy_main.lua in redisha's templates/scripts/haproxy has the comments.
@@ -1795,7 +1841,7 @@ data:
     can_gate() {
         if [ -n "$JOIN_HOST" ] || [ "${CUSTOM_COMMAND:-true}" = true ]; then return 1; fi
         if [ -n "${AUTH-}" ] && ! has_own_login; then return 1; fi
-        ! tr -d "\"'\r" </readonly-config/redis.conf | awk '{ name = tolower($1); print name, (name == "rename-command" ? tolower($2) : $2) }' |
+        ! tr -d "\"'\r" <"$(config_file redis)" | awk '{ name = tolower($1); print name, (name == "rename-command" ? tolower($2) : $2) }' |
             grep -vxE '(aclfile|requirepass|(master|primary)auth) (replace-default-auth)?' |
             grep -qxE '(aclfile|include|requirepass|(master|primary)(user|auth)) .*|user default|rename-command (config|shutdown)'
     }
@@ -1812,6 +1858,7 @@ data:
     }
 
 
+
     gate_users() {
         local rights='+psync +sync +replconf +ping' open='on nopass' passwords=' nopass'
         if [ ! -e $GATE ]; then return 0; fi
@@ -1822,6 +1869,7 @@ data:
         fi
         echo "$(gate_name default) reset on$passwords $rights"
         echo "$(gate_name open) reset $open $rights"
+        echo "$(gate_name standby | tr @ :) reset on$passwords $rights"
     }
 
 
@@ -1941,7 +1989,7 @@ data:
 
 
     next_setting() {
-        (cd /data && config_lines "${NEXT_CONF:-/readonly-config/redis.conf}") | awk -v name="$1" -v value="$2" '
+        (cd /data && config_lines "${NEXT_CONF:-$(config_file redis)}") | awk -v name="$1" -v value="$2" '
             tolower($1) == name { value = substr($0, length(name) + 2) }
             END { gsub(/^["\047]|["\047]?\r?$/, "", value); print value }'
     }
@@ -2321,6 +2369,7 @@ data:
 
 
 
+
     survey() {
         # shellcheck disable=SC2086
         for_each survey_sentinel $MEMBERS | beside for_each survey_redis $MEMBERS
@@ -2601,6 +2650,8 @@ data:
     # sentinel_reply.awk in redisha's templates/scripts/observe has the comments.
 
     index($0, "id=") == 1 {
+
+        if (limited && !index($0, " user=member@")) next
         client = substr($0, index($0, " name=") + length(" name="))
         client = substr(client, 1, index(client, " ") - 1)
         if (client == "claim") claim = 1
@@ -2611,6 +2662,7 @@ data:
     }
     { value[last] = $1; master = last; last = $1 }
     /^(member|protected)@/ { user = " user=" $1 }
+    user && $0 == "redisha-admin" { limited = " limited=yes" }
     $0 ~ refusal { refused = 1 }
     index($0, "max number of clients") { full = " full=yes" }
 
@@ -2618,6 +2670,8 @@ data:
         member = "member=" address
 
         if (name != "" && address != "-" && "announce-ip" in value && value["announce-ip"] == "") other = " is=another"
+
+        else if (name != "" && limited && !("announce-ip" in value) && !index(user, "@" release)) other = " is=another"
         else other = other_identity(value["announce-ip"] "")
 
         if (index(user, "@" release) && member_at(value["announce-ip"] "") ~ /^[?]?$/) other = ""
@@ -2630,7 +2684,7 @@ data:
         known = value["num-other-sentinels"]
         if (value["num-slaves"] + 0 > known + 0) known = value["num-slaves"]
         print "vote", member, "index=" ordinal, "names=" master, "epoch=" value["config-epoch"],
-            "master=" (value["flags"] ~ /s_down/ ? "down" : "up"), "known=" known user (member_at(master "") == "" ? " outside=yes" : "")
+            "master=" (value["flags"] ~ /s_down/ ? "down" : "up"), "known=" known user limited (member_at(master "") == "" ? " outside=yes" : "")
         if (value["flags"] ~ /failover_in_progress/) {
             print "failover", member, "replaces=" value["ip"], "elected=" (value["failover-state"] == "wait_start" ? "no" : "yes")
         }
@@ -2807,8 +2861,7 @@ data:
     function branch(    name, entries, count, i, text) {
         name = (copy_has_keys[me] ? "" : "empty-") (diverged[me] ? "doubt-" : "") substr(random, 1, SHORT_ID_LENGTH)
         if (!has_sound_files(me)) return substr(random, length(random) - SHORT_ID_LENGTH + 1) "." name
-
-        count = protocol[best_copy()] == GUARD_1_2 ? 0 : split(line_of(me), entries, ",")
+        count = split(line_of(me), entries, ",")
         text = data_set_of(copy_history[me] "") "." name
         for (i = 1; i <= count && i <= ANCESTORS; i++) text = text "," entries[i]
         return text
@@ -2878,7 +2931,7 @@ data:
 
 
     wanted_state() {
-        local facts="phase=$1 policy=$POD_MANAGEMENT ${3-}"
+        local facts="phase=$1 index=$INDEX policy=$POD_MANAGEMENT ${3-}"
         if is_read_only; then facts="$facts read_only=yes"; fi
         if [ -e /data/conf/unsynced ]; then facts="$facts unsynced=yes"; fi
         if is_diverged; then facts="$facts diverged=yes $(first_line "$COMPARED")"; fi
@@ -2936,13 +2989,10 @@ data:
     function outvotes(one, other) {
         if (votes[vote[one]] != votes[vote[other]]) return votes[vote[one]] > votes[vote[other]]
         if (names_a_master(one) != names_a_master(other)) return names_a_master(one)
-        if (never_gives_way(one) != never_gives_way(other)) return never_gives_way(one)
         return vote[one] < vote[other]
     }
 
     function names_a_master(member) { return state[vote[member]] == "master" }
-
-    function never_gives_way(member) { return protocol[member] && protocol[member] < GUARD_1_4 }
 
 
 
@@ -3055,8 +3105,6 @@ data:
         RS = ""
         FS = "\n"
         majority = int(members / 2) + 1
-
-        GUARD_1_1 = 1; GUARD_1_2 = 2; GUARD_1_3 = 3; GUARD_1_4 = 4
     }
 
     {
@@ -3101,13 +3149,13 @@ data:
         delete state; delete offset; delete follows; delete linked; delete priority; delete has_keys; delete joins; delete replid
         delete vote; delete votes; delete known; delete finds_down; delete down; delete epoch; delete ordinal; delete replaced
         delete history; delete locked; delete claims; delete displaced; delete goal; delete disk; delete never_linked
-        delete rank; delete was_master; delete saved; delete copy_epoch; delete copy_history; delete copy_has_keys; delete in_sync_until;
+        delete rank; delete was_master; delete saved; delete copy_epoch; delete copy_history; delete copy_has_keys;
         delete position; delete gated; delete closed; delete replid2; delete backlog_from; delete files; delete record; delete sample
-        delete hidden; delete leader; delete protocol; delete ours; delete theirs; delete self; delete forked_at
+        delete hidden; delete leader; delete ours; delete theirs; delete self; delete forked_at
         delete misled; delete foreign; delete diverged; delete marked
         question = named = last = unknown = refusing = furthest = ""
         by_hand = failovers = candidates = voters = newest = copies = joining = running = doubted = other_masters = synced = undeclared = 0
-        asides = earlier_guards = misled_voters = surveyed = 0
+        asides = misled_voters = surveyed = 0
     }
 
     function read_line(line,    words, f) {
@@ -3188,16 +3236,10 @@ data:
         copy_epoch[member] = f["heard"] + 0
         was_master[member] = f["master"] + 0
         saved[member] = f["saved"] + 0
-        in_sync_until[member] = (f["until"] == "" ? f["saved"] : f["until"]) + 0
-
-        if (f["protocol"]) protocol[member] = f["protocol"] + 0
-        else if (!has_sound_files(member) || "leader" in f) protocol[member] = GUARD_1_3
-        else protocol[member] = f["at"] == "" ? GUARD_1_1 : GUARD_1_2
         leader[member] = f["leader"]
         position[member] = f["at"]
         copy_history[member] = f["history"]
         copy_has_keys[member] = f["keys"] == "yes"
-        earlier_guards += protocol[member] == GUARD_1_1
         copies++
         for (i = split(f["displaces"], others, ","); i > 0; i--) displaced[others[i]] = 1
     }
@@ -3788,9 +3830,6 @@ data:
 
         if (saved[best] == DAMAGED && !can_start(best)) return "wait damaged " best
         if (!saved[best] && restores == "true") return "wait restore"
-
-        has_waited = lasted("wait newest " best, 2 * patience)
-        if (protocol[best] == GUARD_1_2 && has_waited && has_sound_files(me) && best_copy("without 1.2") == me) return "master"
         if (best != me) return "wait newest " best
         if (copies == members) return "master"
 
@@ -3804,29 +3843,20 @@ data:
     function can_start(member) { return has_sound_files(member) || marked[member] != "" }
 
 
-    function best_copy(without_1_2,    member, first, eligible, is_as_good) {
+    function best_copy(    member, first, eligible) {
         for (member in rank) {
-            if (rank[member] == "" || (without_1_2 && protocol[member] == GUARD_1_2)) continue
+            if (rank[member] == "") continue
             if (first == "" || is_newer(member, first)) first = member
             if (!is_read_only(member) && (eligible == "" || is_newer(member, eligible))) eligible = member
         }
-        if (eligible == "") return first
-        is_as_good = earlier_guards ? is_as_good_by_rank(eligible, first) : is_as_good_by_writes(eligible, first)
-        return is_as_good ? eligible : first
+        return eligible != "" && is_as_good(eligible, first) ? eligible : first
     }
 
 
-    function is_as_good_by_writes(one, other,    member) {
+    function is_as_good(one, other,    member) {
         if (!has_sound_files(one) && saved[other]) return 0
         for (member in copy_epoch) if (lacks(line_of(one), member) && (member == other || !lacks(line_of(other), member))) return 0
         return 1
-    }
-
-
-
-    function is_as_good_by_rank(one, other) {
-        if (copy_has_keys[other] && branch_of(copy_history[other] "") != branch_of(copy_history[one] "")) return 0
-        return copy_epoch[one] == copy_epoch[other] && in_sync_until[one] >= saved[other]
     }
 
 
@@ -3850,8 +3880,6 @@ data:
 
 
     function is_outrun(member,    other) {
-
-        if (earlier_guards) return 0
         if (!has_sound_files(member)) return by("no sound files", 1)
         for (other in copy_epoch) if (other != member && has_sound_files(other) && outruns(other, member)) return 1
         return 0
@@ -4242,7 +4270,7 @@ data:
     }
 
     $2 in wanted { if (has_rules(wanted[$2] "")) delete wanted[$2]; next }
-    $2 ~ /^(open|default|redisha)@[0-9a-f]+[.]/ { print "deluser", $2; next }
+    $2 ~ /^((open|default|redisha)@|standby:)[0-9a-f]+[.]/ { print "deluser", $2; next }
 
 
     gated && $2 == "default" && (door == "closed") != (index($0 " ", " -slaveof ") > 0) {
@@ -4831,6 +4859,1089 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
+  name: redis-ha-scripts-secrets
+  namespace: shop
+  labels:
+    app: redis-ha
+    heritage: redisha
+    release: redis-ha
+    app.kubernetes.io/name: redis-ha
+    app.kubernetes.io/instance: redis-ha
+    app.kubernetes.io/component: redis
+    app.kubernetes.io/managed-by: redisha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+data:
+  secrets.sh: |
+    # secrets.sh in redisha's templates/scripts/secrets has the comments.
+    # shellcheck shell=sh source=/dev/null disable=SC2034,SC2153,SC3043
+
+
+    if [ ! -e "$STATE/secret_settings.sh" ]; then cp /readonly-config/secret_settings.sh "$STATE"; fi
+    . "$STATE/secret_settings.sh"
+    for part in access.sh passwords.sh accounts.sh logins.sh limits.sh certificates.sh; do . "${SCRIPTS:-/readonly-config}/$part"; done
+
+
+    wants_limits() {
+        [ -n "${LIMITS_SENTINEL-}" ] && [ "$(pod_access sentinel)" = open ] && [ -e "$STATE/redis.password" ] &&
+            ! configures sentinel 'user +.?default.? |aclfile|include|requirepass|rename-command +.?(acl|auth|sentinel)|sentinel +sentinel-'
+    }
+
+
+    prepare_secrets() {
+        local server
+        if [ ! -e "$STATE/hashes" ]; then
+            cp -f /readonly-config/redis.conf /readonly-config/sentinel.conf "$STATE"
+            create_pod_passwords
+            restore_hashes
+        fi
+        each_password take_password
+        for server in $PROTECTED; do join_access "$server" join "${1-}"; done
+        if wants_limits; then write_member_login login; fi
+        links sentinel >"$STATE/sentinel.links"
+        link_commands sentinel >"$STATE/sentinel.link-sent"
+        if [ -n "$TLS_SECRET" ]; then
+            require_certificates
+            copy_certificates /tls-certs "$STATE/tls"
+            copy_certificates "$STATE/tls" "$STATE/tls-new"
+        fi
+    }
+
+
+    with_secrets() {
+        rm -f "$STATE/$1.user-sent" "$STATE/redis.link-sent" "$STATE/checked"
+        sed "${TLS_SECRET:+/^[[:space:]]*tls-/s| \(\"*\)/tls-certs/| \1$STATE/tls/|}" | with_accounts "$1" |
+            if [ "$1" = redis ]; then with_acl_command; else cat; fi
+        if [ "$1" != redis ]; then return 0; fi
+        if has_acl_file redis; then rm -f "$STATE/redis.local"; else use_guard_user; fi
+    }
+
+
+    follow_passwords() {
+        local server behind='' result=0
+        each_password take_password
+        save_hashes
+        for server in $PROTECTED; do
+            if ! follow_access "$server" "$1"; then result=2; fi
+            update_server "$server" user
+            if ! follow_login "$server" "$1"; then behind="$behind $server" result=2; fi
+        done
+        if is_limited; then
+            update_server sentinel user
+            if ! follow_login sentinel "$1"; then behind="$behind redis" result=2; fi
+            end_failed_logins
+        fi
+        expire_passwords "$behind"
+        for server in redis sentinel; do
+            if ! update_server $server user || ! update_server $server link; then result=1; fi
+        done
+        return $result
+    }
+
+
+    has_news() {
+        local volume
+        for volume in /readonly-config /run/redisha/passwords /tls-certs "$PEERS"; do
+            # shellcheck disable=SC3013
+            if [ -e "$volume" ] && ! [ "$volume" -ot "$STATE/checked" ]; then return 0; fi
+        done
+        return 1
+    }
+
+
+    earliest() {
+        printf '%s\n' "$@" | sort -n | head -n 1
+    }
+
+
+    follow_secrets() {
+        local peers server expiry due=0 failures=0
+        set +e
+        peers=$(echo "$MEMBERS" | tr ' ' '\n' | grep -vxF "$OWN")
+        while sleep 4; do
+            due=$((due - 4))
+
+            if [ -e /data/conf/ready ] && [ ! -e "$STATE/matched" ]; then
+                for server in $PROTECTED; do join_access "$server" rejoin "$peers"; done
+                : >"$STATE/matched"
+                due=0
+            fi
+            if [ "$due" -gt 0 ] && ! has_news; then continue; fi
+            touch "$STATE/checked"
+            due=$REFRESH
+            if [ -n "$PROTECTED" ]; then
+                follow_passwords "$peers"
+                case $? in
+                    0) failures=0 ;;
+                    1) failures=$((failures + 1)) due=$(earliest "$failures" 15) ;;
+                    *) failures=0 due=0 ;;
+                esac
+                if [ "$failures" = 15 ]; then
+                    echo "Redis or Sentinel does not run, or refuses the commands ACL and CONFIG that keep its passwords current" >&2
+                fi
+                expiry=$(next_expiry)
+                if [ -n "$expiry" ]; then due=$(earliest "$due" $((expiry - $(date +%s)))); fi
+            fi
+            if [ -n "$TLS_SECRET" ]; then
+                if [ ! -e /data/conf/redis.conf ]; then explain_certificates; fi
+                if ! take_certificates; then due=$(earliest "$due" 30); fi
+                if ! load_certificates; then due=$(earliest "$due" 8); fi
+            fi
+        done
+    }
+  passwords.sh: |
+    # passwords.sh in redisha's templates/scripts/secrets has the comments.
+
+
+
+    # shellcheck shell=sh disable=SC2034,SC3043
+
+
+    SAVED_HASHES=/data/conf-logins/accepted
+
+    REFRESH=300
+
+    SKEW=180
+
+
+    secret_password() {
+        local given=
+
+        if ! IFS= read -r given <"/run/redisha/passwords/$1"; then
+            case $given in '' | *"$(printf '\r')"*) ;; *) printf %s "$given"; return 0 ;; esac
+        fi
+        echo "The password in the Secret $2, key $3, is empty or has a line break. Create it again with --from-literal, or with" \
+            "printf instead of echo." >&2
+        return 1
+    }
+
+
+    put() {
+        cat >"$1.new" && mv "$1.new" "$1"
+    }
+
+    hash_of() {
+        printf %s "$1" | sha256sum | cut -c -64
+    }
+
+    random_password() {
+        head -c 32 /dev/urandom | sha256sum | cut -c -64
+    }
+
+
+    quoted() {
+        printf '"%s"' "$(printf %s "$1" | sed 's/[\\"]/\\&/g')"
+    }
+
+
+    restore_hashes() {
+        if [ -s $SAVED_HASHES ]; then
+            awk -v last="$(($(stat -c %Y $SAVED_HASHES) + REFRESH))" -v now="$(date +%s)" -v overlap="$OVERLAP" '
+                $3 == "current" || $3 + 0 > now + overlap { $3 = sprintf("%.0f", (last < now ? last : now) + overlap) }
+                NF == 3 && length($2) == 64 && $3 + 0 > now' $SAVED_HASHES
+        fi >"$STATE/hashes"
+    }
+
+
+    save_hashes() {
+        { mkdir -p "${SAVED_HASHES%/*}" && put $SAVED_HASHES <"$STATE/hashes" && sync $SAVED_HASHES; } 2>/dev/null || true
+    }
+
+
+
+    check_change() {
+        case $1:$4 in user-*) return 0 ;; *[[:cntrl:]]*) ;; *) return 0 ;; esac
+        if ! grep -q "^$1 " "$STATE/hashes" || grep -q "^$1 $(hash_of "$4") " "$STATE/hashes"; then return 0; fi
+        echo "The new password in the Secret $2, key $3, has a tab or another control character. Use printable characters only." >&2
+        return 1
+    }
+
+
+    take_password() {
+        local given
+        given=$(secret_password "$@") || return 1
+        check_change "$1" "$2" "$3" "$given" || return 1
+        if [ -e "$STATE/$1.password" ]; then
+            if [ "$given" = "$(cat "$STATE/$1.password")" ]; then return 0; fi
+            echo "The Secret $2 has a new password in the key $3; the one before is accepted for $OVERLAP s more"
+        fi
+        HASH=$(hash_of "$given") awk -v name="$1" -v until="$(($(date +%s) + OVERLAP))" '
+            $1 == name && $3 == "current" { $3 = until }
+            $1 != name || $2 != ENVIRON["HASH"]
+            END { print name, ENVIRON["HASH"], "current" }' "$STATE/hashes" | put "$STATE/hashes"
+        printf %s "$given" | put "$STATE/$1.password"
+    }
+
+
+    expire_passwords() {
+        awk -v now="$(date +%s)" -v kept=" $1 " '
+            $3 ~ /^[0-9]/ && index(kept, " " $1 " ") && $3 < now + 10 { $3 = sprintf("%.0f", now + 10) }
+            $3 ~ /^[0-9]/ && $3 <= now { $3 = "expired"; print "An earlier password of " $1 " is refused from now on" | "cat >&2" }
+            { print }' "$STATE/hashes" | put "$STATE/hashes"
+    }
+
+
+    next_expiry() {
+        awk '$3 ~ /^[0-9]/ { print $3 }' "$STATE/hashes" | sort -n | head -n 1
+    }
+
+
+    password_rules() {
+        awk -v name="$1" '$1 == name { printf " #%s%s", $2, ($3 == "expired" ? " !" $2 : "") }' "$STATE/hashes"
+    }
+  accounts.sh: |
+    # accounts.sh in redisha's templates/scripts/secrets has the comments.
+
+
+
+
+    # shellcheck shell=sh disable=SC2154,SC3043
+
+
+    RELEASE_RULES='&__sentinel__:hello &redisha* +ping +info +role +config +client +replicaof +slaveof +failover +psync +sync'
+    RELEASE_RULES="$RELEASE_RULES +replconf +multi +exec +discard +wait +publish +subscribe +psubscribe +unsubscribe +script|kill +save +bgsave"
+    RELEASE_RULES="$RELEASE_RULES +bgrewriteaof +dbsize +select +time +module|list +shutdown +pubsub +command"
+    RELEASE_RULES="$RELEASE_RULES ~redisha* +eval +get +set +del +unlink +incr +expire +rpush +llen +lrange"
+
+    EXPORTER_RULES='+ping +info +select +command|info +client|setname +client|list +slowlog +latency'
+
+    mark_of() {
+        if [ "$1" = redis ]; then echo replace-default-auth; else echo replace-default-sentinel-auth; fi
+    }
+
+
+    configures() {
+        grep -qiE "^[[:space:]]*($2)" "$STATE/$1.conf"
+    }
+
+
+    has_acl_file() {
+        configures "$1" 'aclfile[[:space:]]+"?[^"]|include'
+    }
+
+
+    has_guard_user() {
+        [ -e "$STATE/$1.opened" ] || [ "$(pod_access "$1")" = off ]
+    }
+
+
+
+    hiding_rules() {
+        local each
+        if [ "$1" = redis ]; then
+            echo '-acl -debug -module -config +config|set +config|rewrite +module|list +replconf'
+        elif redis-server --version | grep -q ' v=6\.'; then
+            printf %s '-acl -sentinel'
+            for each in master masters replicas slaves sentinels get-master-addr-by-name is-master-down-by-addr ckquorum failover reset set; do
+                printf %s " +sentinel|$each"
+            done
+        else
+            echo '-acl -sentinel|config'
+        fi
+    }
+
+
+    default_rules() {
+        case $(cat "$STATE/$1.access") in
+            open) printf %s 'on nopass' ;;
+            off) printf %s "off$(password_rules "$1")" ;;
+            *) printf %s "on$(password_rules "$1")" ;;
+        esac
+        if grep -qx open "$STATE/$1.access" || [ -e "$STATE/$1.disconnect" ]; then
+            printf %s " $(hiding_rules "$1")"
+        elif [ -e "$STATE/$1.opened" ]; then
+            if [ "$1" = redis ]; then printf %s ' +acl +debug +module +config'; else printf %s ' +acl +sentinel'; fi
+            awk '$1 == "user" && $2 == "default" { for (i = 3; i <= NF; i++) if ($i ~ /^([-+]|allcommands$)/) printf " %s", $i }' "$STATE/$1.conf"
+        fi
+    }
+
+
+    shared_users() {
+        if [ "$1" = sentinel ] && is_limited; then echo "default $(anonymous_rules)"; fi
+        if [ ! -e "$STATE/$1.access" ]; then return 0; fi
+        RULES=$(password_rules "$1") awk -v mark="$(mark_of "$1")" '
+            $1 == "user" && $2 != "default" && index($0, mark) { print $2 ENVIRON["RULES"] }' "$STATE/$1.conf"
+        printf '%s\n' "default $(default_rules "$1")"
+    }
+
+
+    own_users() {
+        if has_guard_user "$1"; then echo "redisha-guard reset on #$(hash_of "$(cat "$STATE/guard.password")") ~* &* +@all"; fi
+        if [ "$1" = sentinel ] && is_limited; then privileged_users; fi
+        if [ "$1" != redis ]; then return 0; fi
+        each_password user_of_values
+        if [ "$HAS_ACCOUNT" = true ]; then echo "redisha reset resetchannels on$(password_rules redis) $RELEASE_RULES"; fi
+        if [ -n "$EXPORTER_ADDRESS" ]; then
+            printf %s "redisha-exporter reset on #$(hash_of "$(cat "$STATE/exporter.password")") $EXPORTER_KEY_RULES $EXPORTER_RULES"
+
+            if redis-server --version | grep -qE '^Valkey .*v=(8\.[1-9]|9|[1-9][0-9])'; then echo ' +commandlog|len'; else echo; fi
+        fi
+    }
+
+
+    user_of_values() {
+        case $1 in user-*) printf '%s\n' "${1#user-} reset resetchannels on $4$(password_rules "$1")" ;; esac
+    }
+
+
+    leaves_to_pod() {
+        configures "$1" "$2.*replace-default-auth" || ! configures "$1" "$2|include"
+    }
+
+
+    links() {
+        local login_user login_password
+        if [ -e "$STATE/redis.login" ]; then
+            read_login redis
+            if [ "$1" = redis ]; then
+                if grep -qsx closed "$GATE"; then login_user=$(gate_name "$login_user"); fi
+                if ! configures redis '(master|primary)user' && ! is_standby; then echo "masteruser $login_user"; fi
+                if leaves_to_pod redis '(master|primary)auth'; then printf '%s\n' "masterauth $(quoted "$login_password")"; fi
+            elif leaves_to_pod sentinel 'sentinel auth-pass'; then
+                if ! configures sentinel 'sentinel auth-user'; then echo "sentinel auth-user $GROUP $login_user"; fi
+                printf '%s\n' "sentinel auth-pass $GROUP $(quoted "$login_password")"
+            fi
+        fi
+        if [ "$1" = sentinel ] && [ -e "$STATE/sentinel.login" ] && ! configures sentinel 'sentinel sentinel-(user|pass)'; then
+            read_login sentinel
+            printf '%s\n' "sentinel sentinel-user $login_user" "sentinel sentinel-pass $(quoted "$login_password")"
+        fi
+    }
+
+
+    with_accounts() {
+        if has_acl_file "$1"; then
+            cat
+            if grep -qsxE 'password|off' "$STATE/$1.access"; then printf '%s\n' "requirepass $(quoted "$(cat "$STATE/$1.password")")"; fi
+        else
+            SHARED=$(shared_users "$1") awk '
+                BEGIN { for (n = split(ENVIRON["SHARED"], lines, "\n"); n; n--) { $0 = lines[n]; name = $1; $1 = ""; more[name] = $0 } }
+                { name = $2; gsub(/["\047]/, "", name) }
+                tolower($1) == "user" && name in more { sub(/\r$/, ""); $0 = $0 more[name]; delete more[name] }
+                { print }
+                END { if ("default" in more) print "user default ~* &* +@all" more["default"] }'
+            own_users "$1" | sed 's/^/user /'
+        fi
+        if grep -qsx open "$STATE/$1.access"; then echo 'protected-mode no'; fi
+        links "$1"
+    }
+
+
+
+    with_acl_command() {
+        rm -f "$STATE/acl-command"
+        SECRET=$(random_password) awk -v file="$STATE/acl-command" '
+            tolower($0) ~ /^[ \t]*rename-command[ \t]+["\047]?acl["\047]?[ \t]/ {
+                gsub(/["\047\r]/, "")
+                if (NF < 3) $3 = ENVIRON["SECRET"]
+                print $3 >file
+            }
+            { print }'
+    }
+
+
+    use_guard_user() {
+        if has_guard_user redis; then printf '%s\n' redisha-guard "$(cat "$STATE/guard.password")" | put "$STATE/redis.local"; fi
+    }
+
+    user_commands() {
+        local acl=acl
+        if [ "$1" = redis ] && [ -s "$STATE/acl-command" ]; then acl=$(cat "$STATE/acl-command"); fi
+        if [ "$1" = redis ] && grep -qsx open "$STATE/redis.access"; then echo 'config set protected-mode no'; fi
+        { own_users "$1"; shared_users "$1"; if [ "$1" = redis ]; then gate_users; fi; } | ACL=$acl awk '{ print ENVIRON["ACL"], "setuser", $0 }'
+        if [ -e "$STATE/$1.disconnect" ]; then echo 'client kill user default'; fi
+        if [ "$1" = redis ] && [ -e "$STATE/$1.disconnect" ] && [ -e "$GATE" ]; then echo "client kill user $(gate_name open)"; fi
+        if [ "$1" = sentinel ]; then echo 'sentinel flushconfig'; fi
+    }
+
+
+    link_commands() {
+        local hide=false
+        if [ "$1" = sentinel ] && is_limited && redis-server --version | grep -q ' v=6\.'; then hide=true; fi
+        if $hide; then echo 'acl setuser default resetchannels'; fi
+        links "$1" | sed -e 's/^master/config set &/' -e 's/^sentinel \(auth-[a-z]*\) \([^ ]*\)/sentinel set \2 \1/' \
+            -e 's/^sentinel sentinel-/sentinel config set sentinel-/'
+        if $hide; then printf '%s\n' 'acl setuser default allchannels' 'sentinel flushconfig'; fi
+    }
+
+
+
+    command_server() {
+        local first=ping
+        if has_guard_user "$1"; then first="auth redisha-guard $(cat "$STATE/guard.password")"; fi
+        [ "$(printf '%s\n' "$first" "$2" | LOGIN_FILE=$STATE/$1.login "$1_at" localhost | sed 1d | grep -cxE 'OK|[0-9]+')" = \
+            "$(printf '%s\n' "$2" | grep -c .)" ]
+    }
+
+
+    update_server() {
+        local commands
+        commands=$("$2_commands" "$1")
+        if [ "$commands" = "$(cat "$STATE/$1.$2-sent" 2>/dev/null)" ]; then return 0; fi
+        command_server "$1" "$commands" || return 1
+        printf '%s\n' "$commands" >"$STATE/$1.$2-sent"
+        if [ "$1 $2" = 'redis user' ]; then use_guard_user; wake_guard; fi
+        if [ "$2" = user ] && [ -e "$STATE/$1.disconnect" ]; then
+            rm "$STATE/$1.disconnect"
+            update_server "$1" user
+        fi
+    }
+
+
+    create_pod_passwords() {
+        local password
+        random_password >"$STATE/guard.password"
+        if [ -z "$EXPORTER_ADDRESS" ]; then return 0; fi
+        password=$(random_password | tee "$STATE/exporter.password")
+
+        printf '{"%s": "%s", "%s": "%s"}\n' "$EXPORTER_ADDRESS" "$password" \
+            "${EXPORTER_ADDRESS%%/*}//redisha-exporter@${EXPORTER_ADDRESS##*/}" "$password" >"$STATE/exporter.json"
+        chmod 644 "$STATE/exporter.json"
+    }
+  logins.sh: |
+    # logins.sh in redisha's templates/scripts/secrets has the comments.
+
+    # shellcheck shell=sh disable=SC3043
+
+
+    write_login() {
+        printf '%s\n' "$2" "$(cat "$STATE/$1.password")" | put "$STATE/$1.$3"
+    }
+
+
+    user_for() {
+        if [ "$1" = off ]; then echo "$AUTH_USER"; else echo default; fi
+    }
+
+
+
+    survey_access() {
+        local peer login=/dev/null question='config get masteruser'
+        if [ "$1" = sentinel ]; then question='sentinel config get sentinel-user'; fi
+        if [ "$2" = password ]; then
+            write_login "$1" default default
+            login=$STATE/$1.default
+        fi
+        {
+            for peer in $3; do
+                # shellcheck disable=SC2086
+                ask_as "$1" "$login" "$(host_of "$peer")" $question &
+
+                if [ "$1" = sentinel ]; then ask_as "$1" "$login" "$(host_of "$peer")" acl users & fi
+            done
+            wait
+        } | awk -v access="$2" '
+            $1 == "masteruser" { sub(/^open@.*|@.*/, "", $2) }
+            $1 == "sentinel-user" { sub(/^member@.*/, "", $2) }
+            $1 ~ /^(master|sentinel-)user$/ { granted = 1; if ($2 == "" || (access == "password" && $2 == "default")) needed = 1 }
+            / member@/ { needed = 1 }
+            /NOPERM/ { granted = 1 }
+            $1 == "refused" { refused = 1 }
+            END { print access "=" (needed && refused ? "mixed" : needed ? "needed" : refused ? "refused" : granted ? "granted" : "unknown") }'
+    }
+
+
+    survey_below() {
+        survey_access "$1" open "$2"
+        if [ "$(pod_access "$1")" = off ]; then survey_access "$1" password "$2"; fi
+    }
+
+
+    recent_access() {
+        local earlier='' since=0
+        if [ -s "$SAVED_LOGINS/$1" ]; then read -r _ earlier since <"$SAVED_LOGINS/$1"; fi
+        if [ $((${since:-0} + OVERLAP)) -gt "$(date +%s)" ] && [ -n "$earlier" ]; then echo "$earlier"; else volume_access "$1"; fi
+    }
+
+    begin_overlap() {
+        echo $(($(date +%s) + OVERLAP)) >"$STATE/$1.access-until"
+    }
+
+
+    set_access() {
+        if [ "$2" = open ]; then : >"$STATE/$1.opened"; fi
+        echo "$2" | put "$STATE/$1.access"
+    }
+
+
+    join_access() {
+        local access goal
+        if [ ! -e "$STATE/$1.had" ]; then recent_access "$1" >"$STATE/$1.had"; fi
+        # shellcheck disable=SC2046
+        access=$(decide_access "$1" "question=$2" "had=$(cat "$STATE/$1.had")" $(survey_below "$1" "$3"))
+        goal=$(decide_access "$1" question=goal)
+        if [ -z "$access" ] || { [ "$2" = rejoin ] && [ "$access" = "$goal" ]; }; then return 0; fi
+        set_access "$1" "$access"
+        if [ "$goal" != open ]; then save_access "$1" "$access"; fi
+        begin_overlap "$1"
+        write_login "$1" "$(user_for "$access")" login
+        if [ "$access" != "$goal" ]; then
+            echo "The user 'default' of $1 has the access '$access' as on other members, until $OVERLAP s after all are updated"
+        fi
+    }
+
+
+    follow_access() {
+        local now goal next phase=runs others=
+        now=$(cat "$STATE/$1.access")
+        goal=$(decide_access "$1" question=goal)
+        if [ "$now" != "$goal" ]; then
+            if [ "$now" != off ]; then others=$(survey_access "$1" "$now" "$2"); fi
+            if [ "$now" = password ] && [ "$(head -n 1 "$STATE/$1.login")" = default ]; then others="$now=needed"; fi
+            if [ "$(date +%s)" -ge "$(cat "$STATE/$1.access-until")" ]; then phase=over; fi
+            next=$(decide_access "$1" question=follow "now=$now" "had=$(volume_access "$1")" overlap=$phase "$others")
+            case $next in
+                *extend) begin_overlap "$1" ;;
+                '' | "$now") ;;
+                *)
+                    if [ "$now" = open ] || [ "$next" = off ]; then : >"$STATE/$1.disconnect"; fi
+                    echo "The user 'default' of $1 has the access '$next' from now on"
+                    now=$next
+                    ;;
+            esac
+        fi
+        set_access "$1" "$now"
+
+        case $(volume_access "$1"):$now in
+            unknown:* | open:* | *:off) save_access "$1" "$now" ;;
+        esac
+        [ "$now" = "$goal" ]
+    }
+
+
+    follow_login() {
+        local peer host
+        if [ "$1" = sentinel ] && is_limited; then
+            write_member_login next
+        else
+            write_login "$1" "$(user_for "$(decide_access "$1" question=goal)")" next
+        fi
+        if [ "$(cat "$STATE/$1.next")" = "$(cat "$STATE/$1.login")" ]; then return 0; fi
+        case $(ask_as "$1" "$STATE/$1.next" localhost ping) in refused | '') return 1 ;; esac
+
+        if [ "$(ask_as "$1" "$STATE/$1.login" localhost ping)" != refused ]; then
+            for peer in $2; do
+                host=$(host_of "$peer")
+                if [ "$(ask_as "$1" "$STATE/$1.next" "$host" ping)" = refused ] &&
+                    [ "$(ask_as "$1" "$STATE/$1.login" "$host" ping)" != refused ]; then return 1; fi
+            done
+
+            if leads_failover localhost; then return 1; fi
+        fi
+        mv "$STATE/$1.next" "$STATE/$1.login"
+        links sentinel | put "$STATE/sentinel.links"
+        echo "This member uses the new login for $1"
+    }
+
+
+    leads_failover() {
+        sentinel_at "$1" sentinel master "$GROUP" | grep -q failover_in_progress
+    }
+  limits.sh: |
+    # limits.sh in redisha's templates/scripts/secrets has the comments.
+
+    # shellcheck shell=sh disable=SC3043
+
+
+
+    ASKING_RULES='+@connection -@dangerous +@pubsub -publish +info +role +acl|users +client|list +client|id +client|getname +client|setname'
+    QUESTIONS_TO_SENTINEL='master masters replicas slaves sentinels get-master-addr-by-name ckquorum myid'
+
+    VOTING_RULES='+publish +sentinel|is-master-down-by-addr +sentinel|failover +sentinel|set'
+
+
+    write_member_login() {
+        printf '%s\n' "member@$RELEASE_ID" "$(cat "$STATE/redis.password")" | put "$STATE/sentinel.$1"
+    }
+
+
+    anonymous_rules() {
+        local each questions="$QUESTIONS_TO_SENTINEL"
+        if redis-server --version | grep -qE '^Valkey .*v=([89]|[1-9][0-9])'; then
+            questions="$questions primary primaries get-primary-addr-by-name"
+        fi
+        printf %s "on nopass -@all $ASKING_RULES"
+        for each in $questions; do printf %s " +sentinel|$each"; done
+        if has_peer_without_login; then printf %s " $VOTING_RULES"; fi
+    }
+
+
+    privileged_users() {
+        local name
+        for name in "member@$RELEASE_ID" redisha-admin; do echo "$name reset on$(password_rules redis) ~* &* +@all"; done
+    }
+
+
+
+    end_failed_logins() {
+        if has_peer_without_login; then return 0; fi
+        sentinel_at localhost client list </dev/null |
+            awk '/ name=sentinel-[^ ]*-cmd / && / user=default / { print "client kill id", substr($1, 4) }' |
+            sentinel_at localhost >/dev/null
+    }
+  certificates.sh: |
+    # certificates.sh in redisha's templates/scripts/secrets has the comments.
+    # shellcheck shell=sh disable=SC3043
+
+
+    copy_certificates() (
+        umask 022
+        rm -rf "$2" && mkdir "$2" && cp -L "$1"/* "$2"
+    )
+
+
+    same_files() {
+        # shellcheck disable=SC2086
+        [ "$(cd "$1" 2>/dev/null && sha256sum ./${3:-*})" = "$(cd "$2" && sha256sum ./${3:-*})" ]
+    }
+
+
+    missing_key() {
+        local file
+        for file in $TLS_CERT $TLS_KEY $TLS_CA; do
+            if [ -s "$1/${file##*/}" ]; then continue; fi
+            if [ -n "$REDIS_TLS$SENTINEL_TLS" ] || configures redis "tls-.*$file" || configures sentinel "tls-.*$file"; then
+                echo "${file##*/}"
+                return
+            fi
+        done
+    }
+
+    require_certificates() {
+        local key
+        key=$(missing_key /tls-certs)
+        if [ -z "$key" ]; then return 0; fi
+        if [ "$key" = "${TLS_CA##*/}" ]; then
+            echo "The Secret $TLS_SECRET has nothing in its key $key. Add the certificate of the CA there, or name its key in tls.caCertFile." \
+                "Neither 'kubectl create secret tls' nor an ACME issuer writes one."
+        else
+            echo "The Secret $TLS_SECRET has nothing in its key $key. Name the keys that it has in tls.certFile and tls.keyFile."
+        fi >&2
+        exit 1
+    }
+
+
+    checks_members() {
+        if configures "$1" 'tls-auth-clients +"?no'; then return 1; fi
+        if [ -n "$2" ]; then return 0; fi
+        configures "$1" 'tls-replication +"?yes' && ! configures "$1" tls-client-cert-file
+    }
+
+
+    trial_config() {
+        printf '%s\n' 'port 0' 'bind localhost' "tls-port $2" 'save ""' "dir $1" 'loglevel warning' "requirepass $(random_password)" \
+            "tls-cert-file ${TLS_CERT##*/}" "tls-key-file ${TLS_KEY##*/}"
+        if [ -n "$TLS_CA" ]; then
+            printf '%s\n' 'tls-auth-clients optional' "tls-ca-cert-file ${TLS_CA##*/}"
+        else
+            echo 'tls-auth-clients no'
+        fi
+
+        grep -iE '^[[:space:]]*tls-(protocols|ciphers|ciphersuites) ' "$STATE/redis.conf" || true
+    }
+
+
+    ask_trial() {
+        local folder="$1" port="$2"
+        shift 2
+        if [ -n "$TLS_CA" ]; then set -- ${ANY_NAME:+"$ANY_NAME"} --cacert "$folder/${TLS_CA##*/}" "$@"; else set -- --insecure "$@"; fi
+        (exec_cli '' '' false --tls "$@" -h localhost -p "$port" ping) 2>&1
+    }
+
+
+    trial_problem() {
+        local answer
+        for _ in 1 2 3 4 5 6 7 8 9 10; do
+            sleep 0.3
+            answer=$(ask_trial "$1" "$2")
+            case $answer in NOAUTH* | *verify*) break ;; esac
+        done
+        if [ "${answer#NOAUTH}" = "$answer" ]; then
+            grep -m 1 -o 'Failed to .*' "$STATE/trial.log" ||
+                echo "it must be valid now and for servers, and ${TLS_CA##*/} must have the root of its chain, not only an intermediate CA" \
+                    "($(echo "${answer##*: }" | head -n 1))"
+        elif checks_members redis "$REDIS_TLS" || checks_members sentinel "$SENTINEL_TLS"; then
+            if ! ask_trial "$1" "$2" --cert "$1/${TLS_CERT##*/}" --key "$1/${TLS_KEY##*/}" | grep -q ^NOAUTH; then
+                echo "it lacks the usage 'client auth', or is otherwise not valid for clients, and members ask for a client certificate"
+            fi
+        fi
+    }
+
+
+
+    certificate_problem() {
+        local key trial port
+        key=$(missing_key "$1")
+        if [ -n "$key" ]; then
+            echo "the Secret has nothing in its key $key"
+            return
+        fi
+        port=$((20000 + $(date +%s) % 5000))
+        trial_config "$1" "$port" >"$STATE/trial.conf"
+        redis-server "$STATE/trial.conf" >"$STATE/trial.log" 2>&1 &
+        trial=$!
+        trial_problem "$1" "$port"
+        kill -KILL "$trial" 2>/dev/null
+        wait "$trial" 2>/dev/null
+    }
+
+
+    explain_certificates() {
+        local problem
+        problem=$(certificate_problem "$STATE/tls")
+        if [ -n "$problem" ]; then echo "The certificate that this pod has from the Secret $TLS_SECRET does not work: $problem." >&2; fi
+    }
+
+
+    take_certificates() {
+        local problem
+        if same_files "$STATE/tls-new" /tls-certs; then
+            rm -f "$STATE/tls-refused"
+            return 0
+        fi
+        copy_certificates /tls-certs "$STATE/tls-next" || return 1
+        problem=$(certificate_problem "$STATE/tls-next")
+        if [ -n "$problem" ]; then
+            store_line "$STATE/tls-refused" "$problem"
+            echo "The certificate in the Secret $TLS_SECRET is not loaded, and the one before stays in use: $problem." >&2
+            return 1
+        fi
+        rm -f "$STATE/tls-refused"
+        copy_certificates "$STATE/tls" "$STATE/tls-old"
+        copy_certificates "$STATE/tls-next" "$STATE/tls-new"
+        date +%s >"$STATE/tls-since"
+        rm -f "$STATE/tls-together"
+        if changes_ca && take_step new && [ -n "$(certificate_problem "$STATE/tls-next")" ]; then : >"$STATE/tls-together"; fi
+    }
+
+
+    changes_ca() {
+        [ -n "$TLS_CA" ] && ! same_files "$STATE/tls-old" "$STATE/tls-new" "${TLS_CA##*/}" &&
+            ! same_files "$STATE/tls-old" "$STATE/tls-new" "${TLS_CERT##*/}"
+    }
+
+
+    take_step() {
+        copy_certificates "$STATE/tls-$1" "$STATE/tls-next"
+        awk 1 "$STATE/tls-old/${TLS_CA##*/}" "$STATE/tls-new/${TLS_CA##*/}" >"$STATE/tls-next/${TLS_CA##*/}"
+    }
+
+
+    await_others() {
+        local member
+        : >"$STATE/tls-waits"
+        for member in $MEMBERS; do
+            while [ -e "$STATE/tls-waits" ]; do
+                if (exec_redis "$(host_of "$member")" ping) </dev/null 2>&1 | grep -q 'verify failed'; then rm -f "$STATE/tls-waits"; fi
+                sleep 0.1
+            done &
+        done
+        while [ -e "$STATE/tls-waits" ] && [ "$(date +%s)" -lt "$1" ]; do sleep 0.05; done
+        rm -f "$STATE/tls-waits"
+    }
+
+
+
+
+
+    next_certificates() {
+        local since age shown=new
+        since=$(cat "$STATE/tls-since")
+        age=$(($(date +%s) - since))
+        if changes_ca && [ "$age" -lt "$SKEW" ] && [ -z "$(certificate_problem "$STATE/tls-old")" ]; then shown=old; fi
+        if [ -e "$STATE/tls-together" ] && [ $shown = old ]; then
+            copy_certificates "$STATE/tls-old" "$STATE/tls-next"
+            if [ "$age" -lt $((SKEW / 3)) ]; then return 1; fi
+            await_others $((since + SKEW))
+            echo 0 >"$STATE/tls-since"
+        elif [ ! -e "$STATE/tls-together" ] && changes_ca && [ "$age" -lt $((2 * SKEW)) ]; then
+            take_step $shown
+            return 1
+        fi
+        copy_certificates "$STATE/tls-new" "$STATE/tls-next"
+    }
+
+
+    reload_redis() {
+        local served
+        if ! configures redis tls-cert-file; then return 0; fi
+        served=$(redis_at localhost ${REDIS_TLS:+--insecure} config get tls-cert-file | tail -n 1)
+        [ "$(redis_at localhost ${REDIS_TLS:+--insecure} config set tls-cert-file "$served")" = OK ]
+    }
+
+
+
+    reload_sentinel() {
+        local member
+        if ! configures sentinel tls-cert-file; then return 0; fi
+        if [ ! -e "$STATE/tls-together" ]; then sleep $(((4 * (INDEX + REPLICAS) - $(date +%s) % (4 * REPLICAS)) % (4 * REPLICAS))); fi
+        for member in $MEMBERS; do
+            if leads_failover "$(host_of "$member")"; then return 1; fi
+        done
+        : >"$STATE/sentinel.restart"
+        sentinel_at localhost ${SENTINEL_TLS:+--insecure} shutdown >/dev/null
+    }
+
+
+    load_certificates() {
+        local server finished=true
+        if [ ! -e "$STATE/tls-since" ]; then return 0; fi
+        if ! next_certificates; then finished=false; fi
+        if ! same_files "$STATE/tls" "$STATE/tls-next"; then
+            touch "$STATE/redis.reload" "$STATE/sentinel.reload"
+            mv -f "$STATE/tls-next"/* "$STATE/tls"
+        fi
+        for server in redis sentinel; do
+            if [ ! -e "$STATE/$server.reload" ]; then
+                continue
+            elif "reload_$server"; then
+                rm "$STATE/$server.reload"
+                echo "$server has loaded new certificates from the Secret $TLS_SECRET"
+            else
+                finished=false
+            fi
+        done
+        [ "$finished" = true ] && rm "$STATE/tls-since"
+    }
+  haproxy_secrets.lua: |
+    -- haproxy_secrets.lua in redisha's templates/scripts/haproxy has the comments.
+
+
+    local CLIENT = "/usr/local/etc/haproxy/client.pem"
+    local state, wire = require("haproxy_state"), require("haproxy_wire")
+
+    local SEE_MEMBERS = "see the log of their split-brain-fix"
+
+
+    LOGINS = {}
+
+    local function read(path)
+        local file = path and io.open(path, "rb")
+        if not file then return nil end
+        local text = file:read("a")
+        file:close()
+        return text
+    end
+
+    local function command(text)
+        local socket = core.tcp()
+        socket:settimeout(10)
+        assert(socket:connect("unix@/run/haproxy/redisha.sock"))
+        socket:send(text .. "\n")
+        local answer = socket:receive("*a")
+        socket:close()
+        return answer or ""
+    end
+
+    local function say(text)
+        io.stderr:write(text, "\n")
+    end
+
+
+    local function password_follower(variable, name)
+        local current, earlier, sent = os.getenv(variable), {}, nil
+        return current and function()
+            local given = read("/run/redisha/passwords/" .. name) or current
+            local usable = given == current or given:find("^%C+$")
+            if usable and given ~= current then
+                table.insert(earlier, {password = current, ends = os.time() + math.max(tonumber(os.getenv("REDISHA_OVERLAP")), SKEW)})
+                current = given
+                say("The checks of " .. name .. " have a new password")
+            end
+            if earlier[1] and earlier[1].ends < os.time() then table.remove(earlier, 1) end
+            local user = name == "redis" and os.getenv("AUTH_USER") or "default"
+            local function login(password)
+                return ("*3\r\n$4\r\nAUTH\r\n$%d\r\n%s\r\n$%d\r\n%s\r\n"):format(#user, user, #password, password)
+            end
+            local commands = {login(current)}
+            for _, each in ipairs(earlier) do table.insert(commands, login(each.password)) end
+            LOGINS[name] = commands
+            local logins = table.concat(commands)
+            if logins ~= sent then
+                local hex = logins:gsub(".", function(byte) return ("%02x"):format(byte:byte()) end)
+                local answer = command("experimental-mode on; set var proc." .. variable .. " bin(" .. hex .. ")")
+                assert(not answer:find("%S"), "HAProxy refuses 'set var'")
+                sent = logins
+            end
+            assert(usable, "the password of " .. name .. " is empty or has a line break or another control character")
+        end
+    end
+
+
+
+    local function stage(kind, path, text)
+        local parts = {""}
+        for block in text:gsub("\r", ""):gmatch("%-%-%-%-%-BEGIN.-%-END[^\n-]*%-%-%-%-%-") do
+            if kind == "ca-file" and #parts[#parts] + #block > 14000 then table.insert(parts, "") end
+            parts[#parts] = parts[#parts] .. block:gsub("\n%s*", "\n") .. "\n"
+        end
+        for number, part in ipairs(parts) do
+            local answer = command((number == 1 and "set" or "add") .. " ssl " .. kind .. " " .. path .. " <<\n" .. part)
+            assert(answer:find("ransaction [cu]"), path .. ": " .. answer:match("[^\n]*"))
+        end
+        return command("show ssl " .. kind .. " *" .. path)
+    end
+
+    local has_new_ca = false
+
+
+
+    local function load(kind, path, text)
+        if kind == "cert" and has_new_ca and command("show ssl cert " .. path):find("Status: Unused") then
+            say("This version of HAProxy cannot load a certificate after a new CA, so its container restarts")
+            local ends = os.time() + core.now().usec % (SKEW // 3)
+            while state.verdict.master and os.time() < ends do core.msleep(100) end
+            os.exit(1)
+        end
+        stage(kind, path, text)
+        local answer = command("commit ssl " .. kind .. " " .. path)
+        assert(answer:find("Success"), answer)
+    end
+
+    local function replace(kind, path, text)
+        local done, problem = pcall(load, kind, path, text)
+        command("abort ssl " .. kind .. " " .. path)
+        assert(done, problem)
+        has_new_ca = has_new_ca or kind == "ca-file"
+        say("Loaded " .. path)
+    end
+
+    local function time_of(description, field)
+        local month, day, clock, year = description:match(field .. ": (%a+) +(%d+) (%S+) (%d+)")
+        return ("%s-%02d-%02d %s"):format(year, (("JanFebMarAprMayJunJulAugSepOctNovDec"):find(month) + 2) // 3, day, clock)
+    end
+
+    local function check_dates(path, certificate)
+        local done, description = pcall(stage, "cert", path, certificate)
+        command("abort ssl cert " .. path)
+        assert(done, description)
+        local now = os.date("!%Y-%m-%d %H:%M:%S")
+        assert(time_of(description, "notBefore") <= now and now < time_of(description, "notAfter"), "the certificate is not valid now")
+    end
+
+    local function file_follower(kind, path)
+        local loaded = read(path)
+        return loaded and function()
+            local given = read(path) or loaded
+            if given == loaded then return end
+            if kind == "cert" then check_dates(path, given) end
+            replace(kind, path, given)
+            loaded = given
+        end
+    end
+
+
+    local KIND = os.getenv("REDISHA_TRIES_REDIS") and "redis" or os.getenv("REDISHA_TRIES_SENTINEL") and "sentinel" or nil
+
+
+    local function answers(name)
+        return wire.talk(KIND .. "_" .. name, function(socket)
+            socket:settimeout(3)
+            socket:send("QUIT\r\n")
+            wire.need(wire.need(socket:receive("*l")):find("^[+-]"))
+        end)
+    end
+
+
+    local function shows(member, pem)
+        local certificate = pem:match("BEGIN CERTIFICATE%-+([^-]*)"):gsub("%s", "")
+        return KIND and answers(member.name) and command("get var proc.shown_" .. member.name):find(certificate, 1, true)
+    end
+
+
+
+    local function try_on(member, texts, accept)
+        if not KIND then return accept() end
+        local copies = {cert = "trial.pem", ["ca-file"] = texts["ca-file"] and "trial-ca.pem"}
+        local backend = "lua_to_" .. KIND
+        local done, problem = pcall(function()
+            for kind, name in pairs(copies) do
+                command("new ssl " .. kind .. " " .. name)
+                load(kind, name, texts[kind])
+            end
+            local added = command(("add server %s/trial %s weight 0 ssl verify required crt %s ca-file %s; enable server %s/trial"):format(
+                backend, core.backends[backend].servers[member.name]:get_addr(), copies.cert, copies["ca-file"] or "@system-ca", backend))
+            assert(added:find("New server registered"), added)
+            assert(answers("trial"), "no " .. KIND .. " of the members can be reached with the new certificate and CA; " .. SEE_MEMBERS)
+            accept()
+        end)
+
+        core.sleep(1)
+        command((("disable server NAME; shutdown sessions server NAME; del server NAME"):gsub("NAME", backend .. "/trial")))
+        for kind, name in pairs(copies) do command(("abort ssl %s %s; del ssl %s %s"):format(kind, name, kind, name)) end
+        assert(done, problem)
+    end
+
+
+    local hurries_until = 0
+
+
+
+
+    local function members_follower(certificate, key, ca)
+        local loaded = {cert = read(CLIENT), ["ca-file"] = read(ca)}
+        local seen, trusted = loaded, loaded["ca-file"]
+        local seen_at, next_trial, turn = 0, 0, 0
+        local function trust(text)
+            if text ~= trusted then replace("ca-file", ca, text) end
+            trusted = text
+        end
+        return certificate and function()
+            local given = {cert = (read(certificate) or "") .. "\n" .. (read(key) or ""), ["ca-file"] = read(ca) or loaded["ca-file"]}
+            local has_other_ca = given["ca-file"] ~= loaded["ca-file"]
+            if given.cert ~= seen.cert or given["ca-file"] ~= seen["ca-file"] then
+                seen, seen_at = given, os.time()
+                if has_other_ca then hurries_until = seen_at + 3 * SKEW end
+            end
+            turn = turn % #state.members + 1
+            local member = state.verdict.last_master or state.members[turn]
+            if given.cert ~= loaded.cert then
+                if has_other_ca then trust(loaded["ca-file"] .. "\n" .. given["ca-file"]) end
+                if shows(member, loaded.cert) then
+                    assert(os.time() < seen_at + 2 * SKEW, "the members keep their certificate; " .. SEE_MEMBERS)
+                    return
+                end
+                try_on(member, given, function()
+                    check_dates(CLIENT, given.cert)
+                    if os.getenv("REDISHA_SHOWS_CERT") then replace("cert", CLIENT, given.cert) end
+                    if os.getenv("REDISHA_FRONT_COPY") then replace("cert", os.getenv("REDISHA_FRONT_COPY"), given.cert) end
+                    if has_other_ca then trust(given["ca-file"] .. "\n" .. loaded["ca-file"]) end
+                    loaded, next_trial, hurries_until = given, os.time() + SKEW, 0
+                end)
+            elseif given["ca-file"] ~= trusted and os.time() >= next_trial then
+                next_trial = os.time() + SKEW // 6
+                try_on(member, given, function() trust(given["ca-file"]) end)
+                loaded, hurries_until = given, 0
+            end
+        end
+    end
+
+    local followers = {
+        redis = password_follower("AUTH", "redis"),
+        sentinel = password_follower("SENTINELAUTH", "sentinel"),
+        members = members_follower(os.getenv("REDISHA_CERT"), os.getenv("REDISHA_KEY"), os.getenv("REDISHA_CA")),
+        front = file_follower("cert", os.getenv("REDISHA_FRONT_CERT")),
+        clients = file_follower("ca-file", os.getenv("REDISHA_FRONT_CA")),
+    }
+
+    core.register_task(function()
+        local problems = {}
+        while true do
+            for _, name in ipairs({"redis", "sentinel", "front", "clients", "members"}) do
+                local problem = followers[name] and select(2, pcall(followers[name]))
+                if problem and problem ~= problems[name] then
+                    say("A changed Secret is not loaded, and what it had before stays in use: " .. problem:gsub("%S+%.lua:%d+: ", ""))
+                end
+                problems[name] = problem
+            end
+            core.msleep(os.time() < hurries_until and 100 or 2000)
+        end
+    end)
+---
+# Source: redisha/scripts.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
   name: redis-ha-scripts-member
   namespace: shop
   labels:
@@ -4855,10 +5966,7 @@ data:
 
         if [ -L $from/..data ]; then from=$from/$(readlink $from/..data); fi
         new=$(mktemp -d $SCRIPTS.XXXXXX)
-        cp "$from"/*.sh "$from"/*.awk "$new"
-
-        echo '. /readonly-config/settings.sh' >"$new/settings.next"
-        mv -f "$new/settings.next" "$new/settings.sh"
+        cp "$from"/*.sh "$from"/*.awk "$from/redis.conf" "$from/sentinel.conf" "$new"
         mv "$new" $SCRIPTS
     }
 
@@ -4877,9 +5985,23 @@ data:
     PEERS=/data/conf/peers
 
 
+    is_limited() {
+        [ -z "${SENTINELAUTH-}" ] && [ -e "$STATE/sentinel.login" ]
+    }
+
+    has_no_login() {
+        [ -z "${SENTINELAUTH-}" ] && ! is_limited
+    }
+
+
+    has_peer_without_login() {
+        grep -qsx anonymous "$PEERS"/*.login
+    }
+
+
     can_have_door() {
-        can_gate && ! grep -qiE "^rename-command +[\"']?(psubscribe|replicaof)" /readonly-config/redis.conf &&
-            ! grep -vF replace-default- /readonly-config/sentinel.conf |
+        can_gate && ! grep -qiE "^rename-command +[\"']?(psubscribe|replicaof)" "$(config_file redis)" &&
+            ! grep -vF replace-default- "$(config_file sentinel)" |
             grep -qiE '^ *(user +.?default|aclfile|include|requirepass|rename-command|sentinel +(rename-command|auth-user|sentinel-))'
     }
 
@@ -4898,7 +6020,7 @@ data:
     }
 
     has_door() {
-        grep -qs "^user $(door_user) " /data/conf/sentinel.conf
+        grep -qs "^user $(door_user) " /data/conf/sentinel.conf && ! grep -q '^user member@without-door@' /data/conf/sentinel.conf
     }
 
 
@@ -4912,9 +6034,14 @@ data:
 
 
     door_config() {
-        if ! can_have_door; then return 0; fi
+        if ! can_have_door; then
+
+            if is_limited; then echo "user member@without-door@$RELEASE_ID off"; fi
+            return 0
+        fi
         echo "sentinel rename-command $GROUP SLAVEOF REPLICAOF"
         if wants_door_closed; then echo "sentinel rename-command $GROUP SUBSCRIBE PSUBSCRIBE"; fi
+        if is_limited; then return 0; fi
         if [ -n "${SENTINELAUTH-}" ]; then
 
             echo "user $(door_user) on"
@@ -4926,7 +6053,7 @@ data:
 
 
     door_login() {
-        if [ -z "${SENTINELAUTH-}" ] && has_door; then echo "auth $(door_user) none"; fi
+        if has_no_login && has_door; then echo "auth $(door_user) none"; fi
     }
   mark.sh: |
     # mark.sh in redisha's templates/scripts/state has the comments.
@@ -5207,11 +6334,16 @@ data:
             if (cell["phase"] != own_phase() || !fits(cell["role"], own_role()) || !fits(cell["disk"], own_disk())) continue
             if (cell["promotable"] == "yes" && self["read_only"] == "yes") cell["promotable"] = "no"
             if (cell["promotable"] == "yes" && self["diverged"] == "yes") cell["promotable"] = "last"
+            if (is_copied_by_others()) cell["stale-reads"] = "yes"
             return "writable=" cell["writable"] " promotable=" cell["promotable"] " stale-reads=" cell["stale-reads"] \
                 " dump=" cell["dump"] " started=" cell["started"] " ready=" cell["ready"]
         }
         fail("the unknown phase '" self["phase"] "'")
     }
+
+
+
+    function is_copied_by_others() { return self["phase"] == "joining" && self["index"] == "0" }
 
     function fits(text, word) {
         return text == "any" || text == word || (text == "behind" && word ~ /^(first|skipped|off|scheduled|failing)$/)
@@ -5867,11 +6999,13 @@ data:
 
 
     look_at_peer() {
-        local kind before
+        local kind before view
         IS_MEMBER=true
         if [ "$1" = "$OWN" ]; then return 1; fi
         before=$(first_line "$PEERS/$1")
-        case $(ask_sentinel "$1" '' ping) in
+        view=$(ask_sentinel "$1" '' ping) || true
+        if is_limited; then note_login "$1" "$view" || true; fi
+        case $view in
             *' is='*) kind=stranger IS_MEMBER=false ;;
             *" user=$(door_user)"*) kind=member ;;
             vote*) kind=different ;;
@@ -5881,6 +7015,14 @@ data:
                 ;;
         esac
         [ "$kind" != "${before:-member}" ] && mkdir -p "$PEERS" && echo "$kind" >"$PEERS/$1"
+    }
+
+
+    note_login() {
+        case $2 in
+            *' is='* | *' limited=yes'*) rm -f "$PEERS/$1.login" ;;
+            vote*) mkdir -p "$PEERS" && store_line "$PEERS/$1.login" anonymous ;;
+        esac
     }
 
 
@@ -5899,7 +7041,7 @@ data:
 
 
     set_door() {
-        if [ -z "${SENTINELAUTH-}" ] && [ "$(sentinel_at localhost acl setuser default "$1publish")" != OK ]; then return 0; fi
+        if has_no_login && [ "$(sentinel_at localhost acl setuser default "$1publish")" != OK ]; then return 0; fi
         if [ "$(sentinel_at localhost sentinel set "$GROUP" rename-command SUBSCRIBE "$2")" = OK ]; then echo "$3"; fi
     }
 
@@ -6987,10 +8129,12 @@ data:
 
 
     peers_access() {
-        local peer host
+        local peer host login=
+
+        if [ "$(pod_access "$1")" = open ]; then login=/dev/null; fi
         for peer in $2; do
             host=$(host_of "$peer")
-            if [ "$(ask_as "$1" '' "$host" ping)" != refused ]; then
+            if [ "$(ask_as "$1" "$login" "$host" ping)" != refused ]; then
                 continue
             elif [ "$(pod_access "$1")" = open ]; then
                 echo password
@@ -7049,6 +8193,7 @@ data:
 
     REQUEST=/data/conf/restore
 
+
     ROLLBACK=/data/restore/rollback
 
     REQUEST_SECONDS=60
@@ -7058,11 +8203,21 @@ data:
 
 
     recover_restore() {
-        if [ -e $ROLLBACK ] && [ "$(redis_state)" = absent ]; then
+        if can_roll_back && [ "$(redis_state)" = absent ]; then
             echo "A restore was interrupted; the data from before it is used"
             put_in_place $ROLLBACK
         fi
-        if [ -d /data/restore ]; then rm -f $ROLLBACK $REQUEST /data/restore/*.new /data/restore/temp-*; fi
+        drop_rollback
+        rm -f $REQUEST /data/restore/*.new /data/restore/temp-* || true
+    }
+
+    can_roll_back() {
+        [ -e $ROLLBACK ] && [ ! -s /data/in-sync ] && [ "$(stat -c %Y $ROLLBACK)" = "$(stat -c %Y /data/in-sync 2>/dev/null)" ]
+    }
+
+
+    drop_rollback() {
+        if [ -e $ROLLBACK ] && ! rm -f $ROLLBACK && can_roll_back; then echo >>/data/in-sync && sync /data/in-sync; fi
     }
 
     restore_if_requested() {
@@ -7119,7 +8274,7 @@ data:
         else
             outcome="stuck $problem"
         fi
-        rm $ROLLBACK
+        drop_rollback
         sync /data/restore
 
         if [ "$REPLICAS" -gt 1 ] && [ "$(next_epoch) $(named_here)" = "$epoch $ADDRESS" ]; then name_master "$ADDRESS" "$epoch"; fi
@@ -7139,7 +8294,8 @@ data:
 
 
     give_up() {
-        rm -f $ROLLBACK /data/restore/*.new
+        drop_rollback
+        rm -f /data/restore/*.new
 
         if [ "$(info_field rdb_last_bgsave_status)" = err ]; then redis_at localhost bgsave; fi
         resume_writes
@@ -7229,10 +8385,12 @@ data:
 
 
     put_in_place() {
-        local kind=dump
+        local kind=dump now
         case $1 in *.aof.new) kind=aof ;; esac
-        forget_record "$(date +%s)"
-        rm -rf "$(path_of aof-folder)" "$(path_of aof)" "$(path_of dump)" && touch "$1" && link_or_copy "$1" "$(path_of $kind)" && sync /data
+        now=$(date +%s)
+        forget_record "$now"
+        touch -c -d "@$now" "$1" $ROLLBACK && rm -rf "$(path_of aof-folder)" "$(path_of aof)" "$(path_of dump)" &&
+            link_or_copy "$1" "$(path_of $kind)" && sync /data
     }
 
 
@@ -7450,6 +8608,8 @@ metadata:
     app.kubernetes.io/instance: redis-ha
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
+secrets:
+- name: redis-ha
 ---
 # Source: redisha/haproxy-service-account.yaml
 apiVersion: v1
@@ -7486,13 +8646,10 @@ data:
   redis.conf: |
     dir "/data"
     port 6379
-    # Else Redis answers to its own pod only. The official image is built this way, others are not.
-    protected-mode no
     rename-command FLUSHDB ""
     rename-command FLUSHALL ""
     appendonly yes
-    maxmemory 0
-    maxmemory-policy volatile-lru
+    maxmemory-policy noeviction
     min-replicas-max-lag 5
     min-replicas-to-write 1
     rdbchecksum yes
@@ -7500,6 +8657,10 @@ data:
     repl-diskless-sync yes
     repl-diskless-sync-delay 0
     save 900 1
+    maxmemory 0
+    # init.sh puts the password here; it is in the Secret only.
+    requirepass replace-default-auth
+    masterauth replace-default-auth
   sentinel.conf: |
     dir "/data"
     port 26379
@@ -7508,6 +8669,8 @@ data:
     maxclients 10000
     sentinel parallel-syncs mymaster 1
     sentinel client-reconfig-script mymaster /health/sentinel_remember.sh
+    # init.sh puts the passwords here; they are in the Secrets only.
+    sentinel auth-pass mymaster replace-default-auth
   settings.sh: |
     # What the scripts know about this release.
     # shellcheck disable=SC2034
@@ -7531,9 +8694,9 @@ data:
     REPLICATION_PORT=6379
     MONITORED_PORT=6379
     PEER_PORT=26379
-    REDIS_SECRET=""
-    SENTINEL_SECRET=""
-    REDIS_ACCESS=open
+    REDIS_SECRET=redis-ha
+    SENTINEL_SECRET=
+    REDIS_ACCESS=password
     REDIS_ACCESS_WRITTEN=false
     SENTINEL_ACCESS=open
     SENTINEL_ACCESS_WRITTEN=false
@@ -7547,6 +8710,21 @@ data:
     BUNDLED_MODULES=false
     CUSTOM_COMMAND=false
     JOIN_HOST=
+  secret_settings.sh: |
+    # What the scripts know about the Secrets and users of this release.
+    # shellcheck disable=SC2034
+    PROTECTED=" redis"
+    LIMITS_SENTINEL=true
+    OVERLAP=900
+    TLS_SECRET=
+    HAS_ACCOUNT=false
+    EXPORTER_ADDRESS=
+
+    # each_password FUNCTION: calls it with the name of the file, the Secret, the key and, for a user, the rules.
+    each_password() {
+        "$1" redis redis-ha auth
+        :
+    }
   haproxy.cfg: |+
     # A member gets clients if it says that it is the master (bk_redis_master) and most Sentinels name it (check_if_redis_is_master_N).
     # The checks find that out by themselves. Lua listens to the Sentinels and members, and tells the checks of a change at once.
@@ -7598,6 +8776,14 @@ data:
       thread-hard-limit 4
     .endif
       hard-stop-after 20s
+      # haproxy_secrets.lua keeps logins and certificates current. A login is an array of byte strings, for blanks and quotes.
+      set-var-fmt proc.AUTH *3\r\n$4\r\nAUTH\r\n$7\r\ndefault\r\n$%[env(AUTH),length]\r\n%[env(AUTH)]\r\n
+      setenv REDISHA_OVERLAP 900
+    .if feature(LUA)
+      lua-load /usr/local/etc/haproxy/haproxy_secrets.lua
+    .else
+    .warning "This HAProxy has no Lua. Restart its pods after each change of a password or certificate."
+    .endif
 
     defaults REDIS
       mode tcp
@@ -7622,6 +8808,7 @@ data:
     listen health_check_http_url
       bind [::]:8888 v4v6
       mode http
+      option disable-h2-upgrade
       monitor-uri /healthz
       option dontlognull
       http-request return status 200 content-type text/plain lf-string "%[fe_conn(ft_redis_master)] of 4096\n" if { path /clients }
@@ -7731,8 +8918,9 @@ data:
     .endif
       default-server fall 3 rise 1 fastinter 250ms on-marked-down shutdown-sessions
       option tcp-check
+      tcp-check send-lf %[var(proc.AUTH)]
       tcp-check send PING\r\nINFO\ replication\r\nQUIT\r\n
-      tcp-check expect rstring repl_backlog_active|max\ number\ of\ clients|-NOAUTH
+      tcp-check expect rstring repl_backlog_active|max\ number\ of\ clients
     .if !feature(LUA)
       # Without Lua, the checks follow new addresses. Only that of member N puts '=' before its address, and so sets proc.address_N.
       tcp-check set-var-fmt(check.address) %[bc_dst]
@@ -7741,7 +8929,7 @@ data:
       tcp-check set-var(proc.address_2,ifnotempty) srv_id,sub(3),iif(other,own=),concat(,check.address),field(2,=)
     .endif
       # A Redis that is full, or has kept a password that the values have lost, does not tell its role. The votes decide then.
-      tcp-check expect min-recv 1 rstring role:master\r\n|max\ number\ of\ clients|-NOAUTH
+      tcp-check expect min-recv 1 rstring role:master\r\n|max\ number\ of\ clients
       tcp-check expect min-recv 1 ! string -LOADING
       default-server downinter "$REDISHA_RECHECK_INTERVAL"
       # The connection of a waiting client can die in silence while the checks pass. These probes are answered even if Redis is busy.
@@ -7773,34 +8961,25 @@ data:
 
   init.sh: |
     #!/bin/sh
-    # init.sh in redisha's templates/scripts/earlier has the comments.
-    exec sh /readonly-config/earlier_member.sh "${0##*/}" "$@"
-  redis_start.sh: |
-    #!/bin/sh
-    # redis_start.sh in redisha's templates/scripts/earlier has the comments.
-    exec sh /readonly-config/earlier_member.sh "${0##*/}" "$@"
+    # init.sh in redisha's templates/scripts/adopted has the comments.
+    exec sh /readonly-config/adopted_member.sh "${0##*/}"
   fix-split-brain.sh: |
     #!/bin/sh
-    # fix-split-brain.sh in redisha's templates/scripts/earlier has the comments.
-    exec sh /readonly-config/earlier_member.sh "${0##*/}" "$@"
+    # fix-split-brain.sh in redisha's templates/scripts/adopted has the comments.
+    exec sh /readonly-config/adopted_member.sh "${0##*/}"
   trigger-failover-if-master.sh: |
     #!/bin/sh
-    # trigger-failover-if-master.sh in redisha's templates/scripts/earlier has the comments.
-    exec sh /readonly-config/earlier_member.sh "${0##*/}" "$@"
-  replace_request.sh: |
+    # trigger-failover-if-master.sh in redisha's templates/scripts/adopted has the comments.
+    exec sh /readonly-config/adopted_member.sh "${0##*/}"
+  adopted_member.sh: |
     #!/bin/sh
-    # replace_request.sh in redisha's templates/scripts/earlier has the comments.
-    exec sh /readonly-config/earlier_member.sh "${0##*/}" "$@"
-  earlier_member.sh: |
-    #!/bin/sh
-    # earlier_member.sh in redisha's templates/scripts/earlier has the comments.
+    # adopted_member.sh in redisha's templates/scripts/adopted has the comments.
 
     # shellcheck source=/dev/null disable=SC3043
     set -eu
     umask 077
     . /readonly-config/settings.sh
     SCRIPT=$1 CONF=/data/conf/redis.conf
-    shift
 
     fail() {
         echo "$*" >&2
@@ -7808,16 +8987,6 @@ data:
     }
 
     if [ -e /readonly-config/redisha.sh ]; then fail "The ConfigMap $FULL_NAME-scripts-member is missing. Apply all objects of the release."; fi
-
-
-
-    if [ -n "${POD_NAMESPACE-}" ]; then
-        if [ "$SCRIPT" = init.sh ] && [ ! -d /data/conf/scripts ] && [ -d /data/earlier-scripts ]; then
-            cp -R /data/earlier-scripts /data/conf/scripts
-        fi
-        if [ -e /health/earlier_copy.sh ]; then . /health/earlier_copy.sh; fi
-        if [ -d /data/conf/scripts ]; then exec sh "/data/conf/scripts/$SCRIPT" "$@"; fi
-    fi
 
 
     read -r POD </proc/sys/kernel/hostname
@@ -7862,7 +9031,7 @@ data:
         if [ -z "$OWN" ]; then fail "The announce Service of this pod does not resolve."; fi
         if grep -qs '^HAS_ACCOUNT=true' /readonly-config/secret_settings.sh; then fail "This pod cannot create its users. $help"; fi
         until MASTER=$(find_master); do
-            echo "This pod is of an earlier version, and waits for a master with its data. If none comes: $help"
+            echo "This pod is of DandyDeveloper's chart, and waits for a master with its data. If none comes: $help"
             sleep 2
         done
         {
@@ -7877,8 +9046,6 @@ data:
     prepare_pod() {
         mkdir -p /data/conf
         rm -f /data/conf/ready /data/conf/stopped
-
-        if [ -d /run/redisha/state ]; then (umask 022 && echo '{}' >/run/redisha/state/exporter.json); fi
         configure_redis
         {
             echo "sentinel myid $(env | sed -n "s/^SENTINEL_ID_${POD##*-}=//p")"
@@ -7892,24 +9059,12 @@ data:
     trap 'exit 0' TERM
     case $SCRIPT in
         init.sh) prepare_pod & wait $! ;;
-        redis_start.sh)
-
-            if grep -qs '^# guarded' $CONF; then rm -f $CONF /data/conf/ready; else configure_redis & wait $!; fi
-            until [ -e $CONF ]; do sleep 0.2; done
-            if [ $# = 0 ]; then set -- redis-server $CONF; fi
-            exec "$@"
-            ;;
-        fix-split-brain.sh)
-            rm -f /data/conf/ready
-            if [ -e $CONF ]; then sed -i '/^# guarded/d' $CONF; else configure_redis & wait $!; fi
-            while :; do sleep 60 & wait $!; done
-            ;;
-        trigger-failover-if-master.sh) exec sh /health/earlier_hand_over.sh ;;
-        *) fail "This pod is of an earlier version. Finish the update first." ;;
+        fix-split-brain.sh) while :; do sleep 60 & wait $!; done ;;
+        trigger-failover-if-master.sh) exec sh /health/adopted_hand_over.sh ;;
     esac
   haproxy_init.sh: |
     #!/bin/sh
-    # haproxy_init.sh in redisha's templates/scripts/earlier has the comments.
+    # haproxy_init.sh in redisha's templates/scripts/adopted has the comments.
 
     # shellcheck source=/dev/null
     set -eu
@@ -7924,7 +9079,7 @@ data:
         if [ "$BY_NAME" = false ]; then address=$(getent ahosts "$address$domain" | awk 'NR == 1 { print $1 }'); fi
         edits="$edits; s/REPLACE_ANNOUNCE$index/${address:?}/g"
     done
-    if [ -n "$REDIS_TLS$JOIN_TLS$SENTINEL_TLS" ]; then (umask 077 && awk 1 "$TLS_CERT" "$TLS_KEY" >/data/client.pem); fi
+    if [ -n "$REDIS_TLS$JOIN_TLS$SENTINEL_TLS" ]; then (umask 077 && awk 1 "$TLS_CERT" "$TLS_KEY" | tee /data/front.pem >/data/client.pem); fi
     sed "$edits" /readonly/haproxy.cfg >/data/haproxy.cfg
 ---
 # Source: redisha/service.yaml
@@ -7948,11 +9103,11 @@ spec:
   - name: tcp-server
     port: 6379
     protocol: TCP
-    targetPort: redis
+    targetPort: 6379
   - name: tcp-sentinel
     port: 26379
     protocol: TCP
-    targetPort: sentinel
+    targetPort: 26379
   selector:
     release: redis-ha
     app: redis-ha
@@ -7978,11 +9133,11 @@ spec:
   - name: tcp-server
     port: 6379
     protocol: TCP
-    targetPort: redis
+    targetPort: 6379
   - name: tcp-sentinel
     port: 26379
     protocol: TCP
-    targetPort: sentinel
+    targetPort: 26379
   selector:
     release: redis-ha
     app: redis-ha
@@ -8009,11 +9164,11 @@ spec:
   - name: tcp-server
     port: 6379
     protocol: TCP
-    targetPort: redis
+    targetPort: 6379
   - name: tcp-sentinel
     port: 26379
     protocol: TCP
-    targetPort: sentinel
+    targetPort: 26379
   selector:
     release: redis-ha
     app: redis-ha
@@ -8040,11 +9195,11 @@ spec:
   - name: tcp-server
     port: 6379
     protocol: TCP
-    targetPort: redis
+    targetPort: 6379
   - name: tcp-sentinel
     port: 26379
     protocol: TCP
-    targetPort: sentinel
+    targetPort: 26379
   selector:
     release: redis-ha
     app: redis-ha
@@ -8116,7 +9271,7 @@ spec:
         app.kubernetes.io/component: haproxy
         app.kubernetes.io/managed-by: redisha
       annotations:
-        checksum/config: e791dc51bd1342f6f53670af5ffbab0ea938d4c463a8d28767930685d0d8f805
+        checksum/config: b43987cd1c38f93aac696471feb14f7b7016dfd0bc7b3a46bc01e9433064a1e1
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: data,shared-socket
     spec:
       serviceAccountName: redis-ha-haproxy
@@ -8137,7 +9292,7 @@ spec:
             topologyKey: kubernetes.io/hostname
       initContainers:
       - name: config-init
-        image: public.ecr.aws/docker/library/haproxy:3.2.26-alpine
+        image: public.ecr.aws/docker/library/haproxy:3.2.27-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -8168,15 +9323,23 @@ spec:
           readOnly: true
         - name: data
           mountPath: /data
+        - name: redisha-passwords
+          mountPath: /run/redisha/passwords
+          readOnly: true
       containers:
       - name: haproxy
-        image: public.ecr.aws/docker/library/haproxy:3.2.26-alpine
+        image: public.ecr.aws/docker/library/haproxy:3.2.27-alpine
         imagePullPolicy: IfNotPresent
         env:
         - name: POD_NAMESPACE
           valueFrom:
             fieldRef:
               fieldPath: metadata.namespace
+        - name: AUTH
+          valueFrom:
+            secretKeyRef:
+              name: redis-ha
+              key: auth
         livenessProbe:
           httpGet:
             path: /healthz
@@ -8215,6 +9378,9 @@ spec:
           mountPath: /usr/local/etc/haproxy
         - name: shared-socket
           mountPath: /run/haproxy
+        - name: redisha-passwords
+          mountPath: /run/redisha/passwords
+          readOnly: true
         lifecycle:
           preStop:
             exec:
@@ -8223,6 +9389,14 @@ spec:
               - -c
               - sleep 3; kill -USR1 1; while kill -0 1; do sleep 1; done
       volumes:
+      - name: redisha-passwords
+        projected:
+          sources:
+          - secret:
+              name: redis-ha
+              items:
+              - key: auth
+                path: redis
       - name: config-volume
         projected:
           sources:
@@ -8230,6 +9404,8 @@ spec:
               name: redis-ha-configmap
           - configMap:
               name: redis-ha-scripts-proxy
+          - configMap:
+              name: redis-ha-scripts-secrets
       - name: shared-socket
         emptyDir: {}
       - name: data
@@ -8251,7 +9427,9 @@ metadata:
     app.kubernetes.io/managed-by: redisha
     redis-ha: replica
   annotations:
-    redisha.dev/version: 1.10.0
+    redisha.dev/create-redis-secret: |
+      od -An -N16 -tx1 /dev/urandom | tr -d ' \n' | kubectl create secret generic redis-ha -n shop --from-file=auth=/dev/stdin
+    redisha.dev/version: 2.0.0
 spec:
   serviceName: redis-ha
   replicas: 3
@@ -8273,7 +9451,7 @@ spec:
         app.kubernetes.io/component: redis
         app.kubernetes.io/managed-by: redisha
       annotations:
-        checksum/init-config: e415e20e3967fdf1cdb3a66098a304d916fc82a8f01c74485382ab26ae15791f
+        checksum/init-config: 3a8d4c702b3ebe6faca86f315c909811d1577e26956847ea72d74de32ed2181a
     spec:
       serviceAccountName: redis-ha
       automountServiceAccountToken: false
@@ -8310,6 +9488,11 @@ spec:
           value: 0e187789715add426b6969f6277da133021864b8
         - name: SENTINEL_ID_2
           value: c2e18073d8e87f6927ad06b970b39cdeed13a47b
+        - name: AUTH
+          valueFrom:
+            secretKeyRef:
+              name: redis-ha
+              key: auth
         resources: {}
         securityContext:
           readOnlyRootFilesystem: true
@@ -8329,6 +9512,11 @@ spec:
           mountPath: /data
         - name: conf
           mountPath: /data/conf
+        - name: redisha-passwords
+          mountPath: /run/redisha/passwords
+          readOnly: true
+        - name: redisha-state
+          mountPath: /run/redisha/state
       containers:
       - name: redis
         image: public.ecr.aws/docker/library/redis:8.12.0-alpine
@@ -8342,6 +9530,11 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.namespace
+        - name: AUTH
+          valueFrom:
+            secretKeyRef:
+              name: redis-ha
+              key: auth
         - name: REQUESTED_MEBIBYTES
           valueFrom:
             resourceFieldRef:
@@ -8404,8 +9597,16 @@ spec:
           mountPath: /data
         - name: conf
           mountPath: /data/conf
+        - name: redisha-passwords
+          mountPath: /run/redisha/passwords
+          readOnly: true
+        - name: redisha-state
+          mountPath: /run/redisha/state
         - name: health
           mountPath: /health
+        - name: health
+          mountPath: /usr/local/sbin/redis-cli
+          subPath: cli.sh
         lifecycle:
           preStop:
             exec:
@@ -8416,14 +9617,19 @@ spec:
         image: public.ecr.aws/docker/library/redis:8.12.0-alpine
         imagePullPolicy: IfNotPresent
         command:
-        - redis-sentinel
+        - sh
         args:
-        - /data/conf/sentinel.conf
+        - /health/sentinel_start.sh
         env:
         - name: POD_NAMESPACE
           valueFrom:
             fieldRef:
               fieldPath: metadata.namespace
+        - name: AUTH
+          valueFrom:
+            secretKeyRef:
+              name: redis-ha
+              key: auth
         livenessProbe:
           initialDelaySeconds: 0
           periodSeconds: 60
@@ -8466,8 +9672,16 @@ spec:
           mountPath: /data
         - name: conf
           mountPath: /data/conf
+        - name: redisha-passwords
+          mountPath: /run/redisha/passwords
+          readOnly: true
+        - name: redisha-state
+          mountPath: /run/redisha/state
         - name: health
           mountPath: /health
+        - name: health
+          mountPath: /usr/local/sbin/redis-cli
+          subPath: cli.sh
         lifecycle:
           preStop:
             exec:
@@ -8492,6 +9706,11 @@ spec:
           value: 0e187789715add426b6969f6277da133021864b8
         - name: SENTINEL_ID_2
           value: c2e18073d8e87f6927ad06b970b39cdeed13a47b
+        - name: AUTH
+          valueFrom:
+            secretKeyRef:
+              name: redis-ha
+              key: auth
         - name: SENTINEL_MILLICORES
           valueFrom:
             resourceFieldRef:
@@ -8520,6 +9739,11 @@ spec:
           mountPath: /data
         - name: conf
           mountPath: /data/conf
+        - name: redisha-passwords
+          mountPath: /run/redisha/passwords
+          readOnly: true
+        - name: redisha-state
+          mountPath: /run/redisha/state
       volumes:
       - name: config
         projected:
@@ -8529,11 +9753,25 @@ spec:
           - configMap:
               name: redis-ha-configmap
           - configMap:
+              name: redis-ha-scripts-secrets
+              optional: true
+          - configMap:
               name: redis-ha-scripts-guard
               optional: true
           - configMap:
               name: redis-ha-scripts-member
               optional: true
+      - name: redisha-passwords
+        projected:
+          sources:
+          - secret:
+              name: redis-ha
+              items:
+              - key: auth
+                path: redis
+      - name: redisha-state
+        emptyDir:
+          medium: Memory
       - name: health
         configMap:
           name: redis-ha-health-configmap
