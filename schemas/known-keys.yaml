@@ -21,12 +21,6 @@ split_brain_detection:
 # Only the chart's README had this one.
 haproxy.hapreadport: {now: haproxy.readOnly}
 
-# The values.yaml of redisha 1.10.0 has these, so --reuse-values brings them back.
-redis.startGuard:
-  says: has no effect, because every member has a guard
-sentinel.startAfterRedis:
-  says: has no effect, because Sentinel starts at once
-
 # The section in the values of a parent chart.
 redis_ha: &section {now: redis-ha}
 redisHa: *section

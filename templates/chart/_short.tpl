@@ -39,7 +39,7 @@
   {{- end }}
 {{- end }}
 
-{{/* --reuse-values puts the values.yaml of the installed chart in the place of ours. Before 1.10.0 that had all of these keys. */}}
+{{/* --reuse-values puts the values.yaml of the installed chart in the place of ours. That of DandyDeveloper's chart has all of these keys. */}}
 {{- define "redisha.short.reusesDefaults" }}
   {{- $hasAll := .Release.IsUpgrade }}
   {{- range list "sentinel.port" "sentinel.authKey" "tls.keyFile" "haproxy.metrics.serviceMonitor.disableAPICheck" }}

@@ -113,8 +113,7 @@
 <#-- Network policies. -->
 <#assign guardsMembers = release.networkPolicy??, guardsProxy = release.hasHaproxy && release.haproxy.hasNetworkPolicy>
 <#assign hasClients = on(values.networkPolicy.clients), setClients = "Name who may connect in networkPolicy.clients, such as [{namespace: shop}]">
-<#-- Only the values.yaml of 1.10.0 has startAfterRedis, and --reuse-values brings its empty list of clients with it. -->
-<#if input.emptied?seq_contains("networkPolicy.clients") && !guardsMembers && !c.written("networkPolicy.enabled") && !(valueAt(values, "sentinel.startAfterRedis"))??>
+<#if input.emptied?seq_contains("networkPolicy.clients") && !guardsMembers && !c.written("networkPolicy.enabled")>
   <@c.unprotected "empty-protection", "networkPolicy.clients", "is empty, so there is no policy and every pod of the cluster may connect",
       setClients + ". For no policy, write networkPolicy.enabled: false."/>
 </#if>

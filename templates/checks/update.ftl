@@ -9,13 +9,13 @@
 <#assign withValues = change.byHelm?then("Give the values of the release with -f or --reset-then-reuse-values.",
     "Give all values of the release, since none is copied from the installed one.")>
 
-<#-- Only pods of 1.10.0 and later work beside today's. If a tool has removed the annotation, a variable shows that they are recent. -->
+<#-- Only pods of 2.0.0 and later work beside today's. If a tool has removed the annotation, a variable shows that they are recent. -->
 <#assign metadata = change.installed.metadata!{}, madeBy = text((metadata.annotations!{})["redisha.dev/version"])>
 <#if !isForced && text((metadata.labels!{}).heritage) == "redisha" && number((change.installed.spec!{}).replicas!1) gt 0>
-  <#if madeBy?matches(r"(0\.\d+|1\.\d)\..*") || madeBy == "" && !change.variables?seq_contains("REQUESTED_MEBIBYTES")>
-    <@refuse "version", "", "StatefulSet " + server + " runs redisha " + (madeBy == "")?then("1.3.0 or older", madeBy)
-            + ", and this version updates only 1.10.0 and later in place",
-        "Update it with 1.10.0 first ('git checkout 4db77601'), and wait until that roll-out has finished. " + anyway/>
+  <#if madeBy?matches(r"[01]\..*") || madeBy == "" && !change.variables?seq_contains("REQUESTED_MEBIBYTES")>
+    <@refuse "version", "", "StatefulSet " + server + " runs " + (madeBy == "")?then("an older redisha", "redisha " + madeBy)
+            + ", and this version updates only 2.0.0 and later in place",
+        "Update it with 2.0.0 first ('git checkout 1910a1a6'), and wait until that roll-out has finished. " + anyway/>
   </#if>
 </#if>
 

@@ -26,7 +26,7 @@ public final class ShippedScript {
         return shipped.toString();
     }
 
-    /** With a slash before the file's name, {@code validate} of released versions would take the heading for a call of that file. */
+    /** {@code validate} knows a script of redisha by these words. It would take a slash before the name for a call of that file. */
     private static String heading(String path) {
         int slash = path.lastIndexOf('/');
         return " " + path.substring(slash + 1) + " in redisha's templates/" + path.substring(0, slash)

@@ -1,5 +1,5 @@
 # Where dumps come from and go: a running Redis, and a folder of backups, which rclone reaches. Their names are
-# TIME_COUNT-keys_cluster-ID_OWNER.rdb, where OWNER is NAMESPACE_NAME of a release. Those of 1.10.0 and older are TIME_OWNER.rdb.
+# TIME_COUNT-keys_cluster-ID_OWNER.rdb, where OWNER is NAMESPACE_NAME of a release. Those from before 2.0.0 are TIME_OWNER.rdb.
 # This text is also an argument of a container, so it has no variable in braces: Flux would replace those.
 # shellcheck shell=sh disable=SC3043
 

@@ -5,8 +5,8 @@ export SCRIPTS=/health
 # shellcheck source=/dev/null
 . /health/redisha.sh
 
-# To earlier versions, the number of this failover makes the data count as new. It is not if Redis does not run, has never reached a
-# master, or may still be writing its copy. The guard records the failover later.
+# The number of this failover raises the rank of the files (decide/position.awk), so they must be current. They are not if Redis does
+# not run, has never reached a master, or may still be writing its copy. The guard then records the failover later.
 has_current_files() {
     redis_at localhost info | awk -F '[:\r]' "$(cat /health/disk.awk)"'
         { reply[$1] = $2 }

@@ -1,7 +1,7 @@
 # How scripts reach Redis and Sentinel. Each function exec_* replaces the shell that calls it.
 # shellcheck shell=sh source=/dev/null disable=SC3043
 
-# The ConfigMap may have the settings of the next pod, so a member goes by its own copy. A pod of 1.10.0 has neither of these files.
+# The ConfigMap may have the settings of the next pod, so a member goes by its own copy. Other pods have no such copy.
 if [ -r /data/conf/scripts/redis.conf ]; then . /data/conf/scripts/settings.sh; fi
 
 # In members with a password or TLS: the logins and certificates that the guard keeps current.

@@ -25,7 +25,7 @@ pod_access() {
     fi
 }
 
-# values_access SERVER: the facts 'values' and 'written'. After a rollback to an earlier version, the ConfigMap has neither.
+# values_access SERVER: the facts 'values' and 'written'. After a rollback to DandyDeveloper's chart, the ConfigMap has neither.
 values_access() {
     awk -F= -v key="$1_access" '
         tolower($1) == key { access = $2 }

@@ -14,7 +14,7 @@ write_member_login() {
     printf '%s\n' "member@$RELEASE_ID" "$(cat "$STATE/redis.password")" | put "$STATE/sentinel.$1"
 }
 
-# anonymous_rules: a member of an earlier version, or one without the password of Redis, must still be able to lead a failover.
+# anonymous_rules: a member without the password of Redis, as while that is turned on, must still be able to lead a failover.
 anonymous_rules() {
     local each questions="$QUESTIONS_TO_SENTINEL"
     if redis-server --version | grep -qE '^Valkey .*v=([89]|[1-9][0-9])'; then

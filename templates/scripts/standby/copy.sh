@@ -92,7 +92,7 @@ dial_source() {
     dial "$OTHER_HOST" "$OTHER_PORT" $tls
 }
 
-# lacks_standby_user BRANCH: the source refuses that user, and is on that branch afterwards. It runs 1.10.0, or has no gate.
+# lacks_standby_user BRANCH: the source refuses that user, and is on that branch afterwards. It has no gate, or an older redisha.
 lacks_standby_user() {
     local login_user login_password replies
     read_login redis

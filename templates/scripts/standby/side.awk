@@ -30,9 +30,7 @@ BEGIN {
     OTHER_KEYS = "older|unrelated"
     SECOND_SOURCE = "writable|blocked"
     RECORD = "side term used ordered given touched planned ticket lifts source stream reached wrote synced blocks covers yields upto unique"
-    NOTE = "rules holds expects other better heard since forwards copy behind goal asked tries retry keeps orders told diverged waits calm"
-    # A guard of 1.10.0 reads this. Without it, that guard would choose by older rules than the others.
-    note["rules"] = 4
+    NOTE = "holds expects other better heard since forwards copy behind goal asked tries retry keeps orders told diverged waits calm"
 }
 
 $1 == "own" { read_fields($0, own); me = own["member"]; now = own["now"] + 0 }
@@ -289,7 +287,7 @@ function is_replaced(    is_promoted) {
 }
 
 # The verdict of a source on its other side. A master there is a second source, 'writable' or 'blocked', unless it is the master of
-# this release: the proxies of a standby of version 1.7.0 lead the question back here.
+# this release, to which a wrong standby.host or a router can lead the question back.
 function judge_standby(    is_own_master) {
     if (other["side"] == "standby") return "standby"
     if (other["state"] != "master") return without_master()

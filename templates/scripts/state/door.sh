@@ -3,7 +3,7 @@
 #   - Sentinel ignores the messages that come through Redis, where anybody can publish. It subscribes with PSUBSCRIBE for that.
 #   - It accepts messages only from the user member@RELEASE_ID, unless a password already does that job.
 #   - The user 'default' of Redis has no SLAVEOF, with which Sentinels give orders (users.awk). Our own say REPLICAOF.
-# The door is open while a member runs that does not have all this, such as one of an earlier version.
+# The door is open while a member runs that does not have all this, such as one of DandyDeveloper's chart.
 # shellcheck shell=sh disable=SC2034,SC3043
 
 # A file for each other member: 'member', 'different' if it needs the door open, or 'stranger' if another server has its address.

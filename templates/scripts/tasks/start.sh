@@ -1,8 +1,6 @@
 # How the guard starts Redis: it offers its copy of the data, waits until start.awk gives a role, and writes redis.conf.
 # shellcheck shell=sh disable=SC2034,SC3043
 
-# A guard of 1.10.0 reads this. Without it, that guard would allow for older rules than this one has.
-PROTOCOL=4
 # The rank of damaged files. Only a member without any files has a lower one (decide/copies.awk).
 DAMAGED_RANK=0:0:1
 
@@ -55,12 +53,12 @@ offer_copy() {
     if [ "$COPY" = joins ]; then
         offer joins
     elif [ -e /data/conf/damaged ]; then
-        offer "rank=$DAMAGED_RANK keys=no protocol=$PROTOCOL"
+        offer "rank=$DAMAGED_RANK keys=no"
     elif is_diverged; then
         # Guards of every version put this rank last.
-        offer "rank=$DAMAGED_RANK keys=no diverged=yes marked=$(echo "offer $COPY" | pick rank)@$(echo "offer $COPY" | pick at) protocol=$PROTOCOL"
+        offer "rank=$DAMAGED_RANK keys=no diverged=yes marked=$(echo "offer $COPY" | pick rank)@$(echo "offer $COPY" | pick at)"
     else
-        offer "$COPY protocol=$PROTOCOL${DISPLACED:+ displaces=$DISPLACED}${SIDE:+ $(side_fields)}"
+        offer "$COPY${DISPLACED:+ displaces=$DISPLACED}${SIDE:+ $(side_fields)}"
     fi
 }
 

@@ -21,11 +21,11 @@ import redisha.validate.rule.Findings;
 final class ScriptFolder {
     private static final Pattern SCRIPT_NAME = Pattern.compile("[\\w-]+\\.(sh|awk|lua)");
 
-    /** The script for the members of an adopted release. Manifests of 1.10.0 have the second name. */
-    private static final String ADOPTED = "(adopted|earlier)_member\\.sh";
+    /** The script for the members of an adopted release. */
+    private static final String ADOPTED = "adopted_member.sh";
 
     /** What only the scripts for an adopted release do: a member calls that script, and a proxy switches its Lua off. */
-    private static final Pattern STUB = Pattern.compile("/" + ADOPTED + "|feature\\(NONE\\)");
+    private static final Pattern STUB = Pattern.compile("/" + Pattern.quote(ADOPTED) + "|feature\\(NONE\\)");
 
     /** The first comment of each script says where its source is. */
     private static final String HEADING = " in redisha's templates/";
@@ -65,7 +65,7 @@ final class ScriptFolder {
 
     /** Whether this is a ConfigMap of redisha whose scripts those of other ConfigMaps are to hide. */
     static boolean hasStubs(Manifest map) {
-        return map.at("data").entries().keySet().stream().anyMatch(name -> name.matches(ADOPTED));
+        return map.at("data").entries().containsKey(ADOPTED);
     }
 
     private void read(String kind, Field source) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import redisha.support.CommandRun;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Helm and {@code --from} refuse to update pods of redisha that are older than 1.10.0, and no others. */
+/** Helm and {@code --from} refuse to update pods of redisha that are older than 2.0.0, and no others. */
 @Tag("slow")
 @Tag("gate")
 class OlderReleaseTest extends Upgrades {
@@ -22,12 +22,13 @@ class OlderReleaseTest extends Upgrades {
             delimiter = '|',
             textBlock =
                     """
+                    redisha | 1.10.0 | today | 3 | false | runs redisha 1.10.0,
                     redisha | 1.9.0  | today | 3 | false | runs redisha 1.9.0,
-                    redisha |        | old   | 3 | false | runs redisha 1.3.0 or older,
-                    redisha | 1.9.0  | today | 0 | false |
-                    redisha | 1.9.0  | today | 3 | true  |
-                    redisha | 1.10.0 | today | 3 | false |
+                    redisha |        | old   | 3 | false | runs an older redisha,
+                    redisha | 1.10.0 | today | 0 | false |
+                    redisha | 1.10.0 | today | 3 | true  |
                     redisha | 2.0.0  | today | 3 | false |
+                    redisha | 10.0.0 | today | 3 | false |
                     redisha |        | today | 3 | false |
                     Helm    |        | old   | 3 | false |
                     """)
@@ -57,9 +58,9 @@ class OlderReleaseTest extends Upgrades {
             assertThat(helm).isNull();
             assertThat(render.exitCode()).as(render.errors()).isZero();
         } else {
-            assertThat(helm).hasMessageContainingAll(refusal, "4db77601");
+            assertThat(helm).hasMessageContainingAll(refusal, "1910a1a6");
             assertThat(render.exitCode()).isEqualTo(2);
-            assertThat(render.errors()).contains(refusal, "4db77601");
+            assertThat(render.errors()).contains(refusal, "1910a1a6");
         }
     }
 }

@@ -113,18 +113,6 @@ class WholeProtectionTest {
         assertThat(chart.template("cache", given)).containsKey("StatefulSet/cache-redis-ha-server");
     }
 
-    /** With --reuse-values, Helm puts the values.yaml of the installed chart in the place of ours. */
-    @Test
-    void the_defaults_of_version_1_10_ask_for_nothing() throws IOException {
-        Given given = given(
-                LOGIN,
-                "{passwordSecret: '', networkPolicy: {clients: []}, redis: {startGuard: {enabled: false}},"
-                        + " sentinel: {startAfterRedis: false}, replicas: 3}");
-
-        assertThat(render(given).exitCode()).isZero();
-        chart.assertRenders(given, "cache");
-    }
-
     @Test
     void under_the_profile_redis_ha_the_faults_are_warnings() throws IOException {
         Given given = given(HALVES + "profile: redis-ha");

@@ -140,7 +140,7 @@ class CopyChecksTest extends SideChecks {
             assertThat(ask(0, "GET key")).isEqualTo(user);
             assertThat(askOutside("CLIENT LIST TYPE replica")).contains(" user=" + user + " ");
             assertThat(setting(0, "masteruser")).isEqualTo(NO_LOGIN);
-            // As in 1.10.0, and in a release without a gate.
+            // As in a release without a gate.
             askOutside("ACL DELUSER standby:aa.old");
         }
     }

@@ -372,7 +372,7 @@ class SideDecisionTest extends SideTables {
                     record b: wrote=399; c: offset=400 replid=R stream=R synced=9 | rest  | side=standby
                     record b: wrote=9; c: source=D.w replid=R stream=R synced=9   | force | term=1
                     record: wrote=450; b: diverged= offset=460; c: offset=400     | rest  | side=standby
-                    record b: wrote=450; c: offset=400 copy=stopped rules=4       | force | rules=4
+                    record b: wrote=450; c: offset=400 copy=stopped rules=4       | force | term=1
                     record b: stream= reached=; c: offset=400                     | force | term=1
                     record b: wrote=; c: offset=400                               | force | term=1
                     record b: wrote=399 stream=R; c: offset=400                   | force | term=1

@@ -168,9 +168,6 @@ class StartChecksTest extends MemberChecks {
         startSentinels(0);
         run(0, "read_own_copy; offer_copy");
         Await.containing(" name=copy:", () -> members.askSentinel(0, "CLIENT", "LIST"));
-        assertThat(members.askSentinel(0, "CLIENT", "LIST"))
-                .as("what a guard of 1.10.0 reads")
-                .contains("/protocol=4");
 
         assertThat(run(0, "consider start; echo \"$ACTION\"")).endsWith("wait restore\n");
     }

@@ -60,7 +60,6 @@ script-not-run:
       StatefulSet/cache-server spec.template.spec.volumes[config]: {name: config, projected: {sources: [{configMap: {name: cache}}]}}
   breaks:
     - ConfigMap/cache data.'adopted_member.sh': exit 0
-    - ConfigMap/cache data.'earlier_member.sh': exit 0
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'trigger-failover-if-master.sh': sleep 20
     - ConfigMap/orders-redis-ha-configmap data.'haproxy_init.sh': exit 0

@@ -59,7 +59,7 @@ final class Guard {
     }
 
     String lines() {
-        return (offers ? "offer member=" + own.address + " " + offer() + " protocol=4\n" : "")
+        return (offers ? "offer member=" + own.address + " " + offer() + "\n" : "")
                 + (claims ? "claim member=" + own.address + "\n" : "");
     }
 
