@@ -6,7 +6,7 @@
 
   <groupId>dev.redisha</groupId>
   <artifactId>redisha</artifactId>
-  <version>2.0.0-SNAPSHOT</version>
+  <version>2.1.0-SNAPSHOT</version>
   <name>redisha</name>
   <description>Renders, checks and drills highly available Redis on Kubernetes.</description>
   <licenses>
@@ -745,6 +745,12 @@
                       <artifactId>client-java-api</artifactId>
                       <version>27.0.1</version>
                       <outputDirectory>${schemas.models}/kubernetes/1.36</outputDirectory>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>io.kubernetes</groupId>
+                      <artifactId>client-java-api</artifactId>
+                      <version>28.0.0</version>
+                      <outputDirectory>${schemas.models}/kubernetes/1.37</outputDirectory>
                     </artifactItem>
                     <artifactItem>
                       <groupId>com.google.code.gson</groupId>

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: redis-ha
-version: 2.0.0
+version: 2.1.0
 appVersion: 8.12.2-alpine
 type: application
 description: "Highly available Redis: 3 members with Sentinel behind HAProxy, which always routes to the master, with passwords. Made by redisha, with the values of DandyDeveloper's redis-ha chart."
@@ -23,6 +23,6 @@ annotations:
   artifacthub.io/license: Apache-2.0
   artifacthub.io/images: |
     - name: haproxy
-      image: public.ecr.aws/docker/library/haproxy:3.2.27-alpine
+      image: public.ecr.aws/docker/library/haproxy:3.4.11-alpine
     - name: redis
       image: public.ecr.aws/docker/library/redis:8.12.2-alpine

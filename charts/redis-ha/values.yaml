@@ -559,7 +559,7 @@ haproxy:
     repository: public.ecr.aws/docker/library/haproxy
 
     # Tag of that image. A digest may follow it.
-    # tag: 3.2.27-alpine
+    tag: 3.4.11-alpine
 
     # When a node fetches the image: each time, only when it is missing, or
     # never.
@@ -1189,7 +1189,7 @@ exporter:
   image: quay.io/oliver006/redis_exporter
 
   # Tag of that image.
-  # tag: v1.97.0
+  tag: v1.101.1
 
   # When a node fetches the image: each time, only when it is missing, or never.
   pullPolicy: IfNotPresent
@@ -1385,7 +1385,7 @@ backup:
     repository: docker.io/rclone/rclone
 
     # Tag of that image.
-    tag: 1.76.0
+    tag: 1.76.1
 
   # Annotations of the backup pods, for example for a service mesh.
   podAnnotations: {}

@@ -3,6 +3,6 @@
 image:
   # The official image. It has the programs of Valkey under the names of Redis, too.
   repository: docker.io/valkey/valkey
-  # The 9.0 branch. From 9.1 on, a single Sentinel can replace a healthy master, and writes can be lost.
+  # The 9.0 branch. It cannot read the data of 9.2, so there is no way back from that version.
   tag: 9.0.9-alpine
 x-profiles: {valkey: true}

@@ -2,7 +2,7 @@
 {{/* Fleet lets its dry run see the cluster if it finds lookup in a file that uses no other function of Helm, so this file must use none. */}}
 {{- if false }}{{ lookup "v1" "Secret" "" "" }}{{ end }}
 
-{{- define "redis-ha-2.0.0.seesCluster" }}
+{{- define "redis-ha-2.1.0.seesCluster" }}
   {{- if lookup "v1" "ConfigMap" .Release.Namespace "kube-root-ca.crt" }}
     {{- "yes" }}
   {{- else if lookup "v1" "Secret" .Release.Namespace "" }}

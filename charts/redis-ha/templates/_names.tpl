@@ -20,7 +20,7 @@
 {{- end }}
 
 {{- define "redis-ha.masterGroupName" }}
-  {{- include "redis-ha-2.0.0.tpl" (list . .Values.redis.masterGroupName) }}
+  {{- include "redis-ha-2.1.0.tpl" (list . .Values.redis.masterGroupName) }}
 {{- end }}
 
 {{- define "chartref" }}

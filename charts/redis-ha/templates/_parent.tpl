@@ -2,39 +2,39 @@
 {{/* How the application of a parent chart connects. */}}
 
 {{- define "redis-ha.host" }}
-  {{- (include "redis-ha-2.0.0.parent.address" . | fromJson).host }}
+  {{- (include "redis-ha-2.1.0.parent.address" . | fromJson).host }}
 {{- end }}
 
 {{- define "redis-ha.port" }}
-  {{- (include "redis-ha-2.0.0.parent.address" . | fromJson).port | int }}
+  {{- (include "redis-ha-2.1.0.parent.address" . | fromJson).port | int }}
 {{- end }}
 
 {{- define "redis-ha.scheme" }}
-  {{- (include "redis-ha-2.0.0.parent.address" . | fromJson).scheme }}
+  {{- (include "redis-ha-2.1.0.parent.address" . | fromJson).scheme }}
 {{- end }}
 
 {{- define "redis-ha.secretName" }}
   {{- $parent := dict "given" . }}
-  {{- include "redis-ha-2.0.0.parent.context" $parent }}
+  {{- include "redis-ha-2.1.0.parent.context" $parent }}
   {{- with $parent.top }}
     {{- if .Values.auth }}
-      {{- include "redis-ha-2.0.0.tpl" (list . .Values.existingSecret) | default (include "redis-ha.fullname" .) }}
+      {{- include "redis-ha-2.1.0.tpl" (list . .Values.existingSecret) | default (include "redis-ha.fullname" .) }}
     {{- end }}
   {{- end }}
 {{- end }}
 
 {{- define "redis-ha.secretKey" }}
   {{- $parent := dict "given" . }}
-  {{- include "redis-ha-2.0.0.parent.context" $parent }}
+  {{- include "redis-ha-2.1.0.parent.context" $parent }}
   {{- if $parent.top.Values.auth }}
     {{- $parent.top.Values.authKey }}
   {{- end }}
 {{- end }}
 
-{{- define "redis-ha-2.0.0.parent.address" }}
+{{- define "redis-ha-2.1.0.parent.address" }}
   {{- $parent := dict "given" . }}
-  {{- include "redis-ha-2.0.0.parent.context" $parent }}
-  {{- with include "redis-ha-2.0.0.address" $parent.top }}
+  {{- include "redis-ha-2.1.0.parent.context" $parent }}
+  {{- with include "redis-ha-2.1.0.address" $parent.top }}
     {{- . }}
   {{- else }}
     {{- $sentinel := printf "%s:%d" (include "redis-ha.fullname" .) (or $parent.top.Values.sentinel.port $parent.top.Values.sentinel.tlsPort) }}
@@ -44,7 +44,7 @@
   {{- end }}
 {{- end }}
 
-{{- define "redis-ha-2.0.0.parent.context" }}
+{{- define "redis-ha-2.1.0.parent.context" }}
   {{- if not (and (kindIs "map" .given) (hasKey .given "Files") (.given.Files.Get "files/keys.json")) }}
     {{- fail "The helpers of redis-ha take the context of that chart. Pass .Subcharts.ALIAS, or (index .Subcharts \"redis-ha\") without an alias." }}
   {{- end }}
@@ -52,14 +52,14 @@
   {{- if not .given.derived }}
     {{- $_ = set . "top" (pick .given "Values" "Files" "Release" "Chart" "Capabilities") }}
     {{- $_ = set .top "Template" (dict "Name" .given.Chart.Name "BasePath" .given.Chart.Name) }}
-    {{- include "redis-ha-2.0.0.values" .top }}
+    {{- include "redis-ha-2.1.0.values" .top }}
   {{- end }}
 {{- end }}
 
-{{- define "redis-ha-2.0.0.address" }}
+{{- define "redis-ha-2.1.0.address" }}
   {{- $context := dict "Values" .Values "derived" (dict "names" (dict "full" (include "redis-ha.fullname" .))) }}
   {{- range list "members" "names" "address" }}
-    {{- $_ := include (print "redis-ha-2.0.0.release-" .) $context }}
+    {{- $_ := include (print "redis-ha-2.1.0.release-" .) $context }}
   {{- end }}
   {{- with $context.derived.address }}
     {{- toJson . }}

@@ -9,7 +9,7 @@ import java.util.Optional;
 /** The version of redisha itself, and where it is published. */
 public final class Project {
     /** That of pom.xml without a suffix such as {@code -SNAPSHOT}. dist/release writes it. */
-    public static final String VERSION = "2.0.0";
+    public static final String VERSION = "2.1.0";
 
     private Project() {}
 

@@ -2,7 +2,7 @@
 {{/* Sets the members of "mounts": which scripts each kind of pod mounts, and the checksum that restarts it when something changes
      that it reads only at its start. */}}
 
-{{- define "redis-ha-2.0.0.release-restarts.deriveMounts" }}
+{{- define "redis-ha-2.1.0.release-restarts.deriveMounts" }}
   {{- $parts := list }}
   {{- $purposes := list }}
   {{- range $file := .uses.read }}
@@ -23,7 +23,7 @@
   {{- $_ := set .mounts .name (dict "scripts" $purposes "checksum" (join "\n" (concat $parts .otherTexts | default list) | sha256sum)) }}
 {{- end }}
 
-{{- define "redis-ha-2.0.0.release-restarts" }}
+{{- define "redis-ha-2.1.0.release-restarts" }}
 {{- $ofMembers := list }}
 {{- range $file := keys .configFiles.health | sortAlpha }}
   {{- $ofMembers = concat $ofMembers (list (index $.configFiles.health $file)) }}
@@ -31,7 +31,7 @@
 {{- if .derived.hasExporter }}
   {{- $ofMembers = concat $ofMembers (list .derived.exporter.script) }}
 {{- end }}
-{{- include "redis-ha-2.0.0.release-restarts.deriveMounts" (dict
+{{- include "redis-ha-2.1.0.release-restarts.deriveMounts" (dict
     "name" "members"
     "uses" .fileTable.members
     "otherTexts" $ofMembers
@@ -39,7 +39,7 @@
     "derived" .derived
     "liveLines" .liveLines
     "mounts" .mounts) }}
-{{- include "redis-ha-2.0.0.release-restarts.deriveMounts" (dict
+{{- include "redis-ha-2.1.0.release-restarts.deriveMounts" (dict
     "name" "proxies"
     "uses" .fileTable.proxies
     "otherTexts" list

@@ -420,7 +420,7 @@ metadata:
     release: RELEASE
     redis-ha: replica
   annotations:
-    redisha.dev/version: 2.0.0
+    redisha.dev/version: 2.1.0
 spec:
   serviceName: redis-ha
   replicas: 3
@@ -458,7 +458,7 @@ spec:
             topologyKey: kubernetes.io/hostname
       initContainers:
       - name: config-init
-        image: public.ecr.aws/docker/library/redis:8.8.4-alpine
+        image: public.ecr.aws/docker/library/redis:8.8.6-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -493,7 +493,7 @@ spec:
           mountPath: /data
       containers:
       - name: redis
-        image: public.ecr.aws/docker/library/redis:8.8.4-alpine
+        image: public.ecr.aws/docker/library/redis:8.8.6-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -569,7 +569,7 @@ spec:
               - /bin/sh
               - /readonly-config/trigger-failover-if-master.sh
       - name: sentinel
-        image: public.ecr.aws/docker/library/redis:8.8.4-alpine
+        image: public.ecr.aws/docker/library/redis:8.8.6-alpine
         imagePullPolicy: IfNotPresent
         command:
         - redis-sentinel
@@ -629,7 +629,7 @@ spec:
         - name: health
           mountPath: /health
       - name: split-brain-fix
-        image: public.ecr.aws/docker/library/redis:8.8.4-alpine
+        image: public.ecr.aws/docker/library/redis:8.8.6-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh

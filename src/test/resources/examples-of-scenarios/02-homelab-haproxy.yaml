@@ -312,6 +312,10 @@ data:
       # Lua sees booleans as in all earlier versions of HAProxy.
       tune.lua.bool-sample-conversion pre-3.1-bug
     .endif
+    .if feature(LUA) && version_atleast(3.5)
+      # Otherwise HAProxy may move into an empty folder, where Lua reaches neither its sockets nor the Secrets.
+      chroot /
+    .endif
     .if feature(LUA)
       # The settings of the Lua scripts. Times are in milliseconds.
       setenv REDISHA_MEMBERS 3
@@ -759,7 +763,7 @@ spec:
               topologyKey: kubernetes.io/hostname
       initContainers:
       - name: config-init
-        image: public.ecr.aws/docker/library/haproxy:3.3.10-alpine
+        image: public.ecr.aws/docker/library/haproxy:3.4.11-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -791,7 +795,7 @@ spec:
           mountPath: /data
       containers:
       - name: haproxy
-        image: public.ecr.aws/docker/library/haproxy:3.3.10-alpine
+        image: public.ecr.aws/docker/library/haproxy:3.4.11-alpine
         imagePullPolicy: IfNotPresent
         env:
         - name: POD_NAMESPACE
@@ -857,7 +861,7 @@ metadata:
     release: RELEASE
     RELEASE-redis-ha: replica
   annotations:
-    redisha.dev/version: 2.0.0
+    redisha.dev/version: 2.1.0
 spec:
   serviceName: RELEASE-redis-ha
   replicas: 3
@@ -897,7 +901,7 @@ spec:
               topologyKey: kubernetes.io/hostname
       initContainers:
       - name: config-init
-        image: public.ecr.aws/docker/library/redis:8.8.4-alpine
+        image: public.ecr.aws/docker/library/redis:8.8.6-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -932,7 +936,7 @@ spec:
           mountPath: /data
       containers:
       - name: redis
-        image: public.ecr.aws/docker/library/redis:8.8.4-alpine
+        image: public.ecr.aws/docker/library/redis:8.8.6-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -1013,7 +1017,7 @@ spec:
               - /bin/sh
               - /readonly-config/trigger-failover-if-master.sh
       - name: sentinel
-        image: public.ecr.aws/docker/library/redis:8.8.4-alpine
+        image: public.ecr.aws/docker/library/redis:8.8.6-alpine
         imagePullPolicy: IfNotPresent
         command:
         - redis-sentinel
@@ -1073,7 +1077,7 @@ spec:
         - name: health
           mountPath: /health
       - name: split-brain-fix
-        image: public.ecr.aws/docker/library/redis:8.8.4-alpine
+        image: public.ecr.aws/docker/library/redis:8.8.6-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh

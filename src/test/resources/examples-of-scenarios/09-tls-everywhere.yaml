@@ -478,7 +478,7 @@ metadata:
     release: RELEASE
     RELEASE-redis-ha: replica
   annotations:
-    redisha.dev/version: 2.0.0
+    redisha.dev/version: 2.1.0
 spec:
   serviceName: RELEASE-redis-ha
   replicas: 3
@@ -519,7 +519,7 @@ spec:
             topologyKey: kubernetes.io/hostname
       initContainers:
       - name: config-init
-        image: public.ecr.aws/docker/library/redis:8.8.4-alpine
+        image: public.ecr.aws/docker/library/redis:8.8.6-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -571,7 +571,7 @@ spec:
           mountPath: /run/redisha/state
       containers:
       - name: redis
-        image: public.ecr.aws/docker/library/redis:8.8.4-alpine
+        image: public.ecr.aws/docker/library/redis:8.8.6-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -667,7 +667,7 @@ spec:
               - /bin/sh
               - /readonly-config/trigger-failover-if-master.sh
       - name: sentinel
-        image: public.ecr.aws/docker/library/redis:8.8.4-alpine
+        image: public.ecr.aws/docker/library/redis:8.8.6-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -747,7 +747,7 @@ spec:
           mountPath: /usr/local/sbin/redis-cli
           subPath: cli.sh
       - name: split-brain-fix
-        image: public.ecr.aws/docker/library/redis:8.8.4-alpine
+        image: public.ecr.aws/docker/library/redis:8.8.6-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -825,7 +825,7 @@ spec:
         - name: redisha-state
           mountPath: /run/redisha/state
       - name: redis-exporter
-        image: quay.io/oliver006/redis_exporter:v1.86.0
+        image: quay.io/oliver006/redis_exporter:v1.101.1
         imagePullPolicy: IfNotPresent
         env:
         - name: REDIS_ADDR

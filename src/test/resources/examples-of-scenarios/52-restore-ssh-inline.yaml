@@ -434,7 +434,7 @@ metadata:
     release: RELEASE
     RELEASE-redis-ha: replica
   annotations:
-    redisha.dev/version: 2.0.0
+    redisha.dev/version: 2.1.0
 spec:
   serviceName: RELEASE-redis-ha
   replicas: 3
@@ -472,7 +472,7 @@ spec:
             topologyKey: kubernetes.io/hostname
       initContainers:
       - name: config-init
-        image: public.ecr.aws/docker/library/redis:8.8.4-alpine
+        image: public.ecr.aws/docker/library/redis:8.8.6-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -506,7 +506,7 @@ spec:
         - name: data
           mountPath: /data
       - name: restore-ssh
-        image: docker.io/rclone/rclone:1.76.0
+        image: docker.io/rclone/rclone:1.76.1
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -843,7 +843,7 @@ spec:
           mountPath: /data
       containers:
       - name: redis
-        image: public.ecr.aws/docker/library/redis:8.8.4-alpine
+        image: public.ecr.aws/docker/library/redis:8.8.6-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -919,7 +919,7 @@ spec:
               - /bin/sh
               - /readonly-config/trigger-failover-if-master.sh
       - name: sentinel
-        image: public.ecr.aws/docker/library/redis:8.8.4-alpine
+        image: public.ecr.aws/docker/library/redis:8.8.6-alpine
         imagePullPolicy: IfNotPresent
         command:
         - redis-sentinel
@@ -979,7 +979,7 @@ spec:
         - name: health
           mountPath: /health
       - name: split-brain-fix
-        image: public.ecr.aws/docker/library/redis:8.8.4-alpine
+        image: public.ecr.aws/docker/library/redis:8.8.6-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh

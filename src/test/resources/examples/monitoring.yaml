@@ -417,6 +417,10 @@ data:
       # Lua sees booleans as in all earlier versions of HAProxy.
       tune.lua.bool-sample-conversion pre-3.1-bug
     .endif
+    .if feature(LUA) && version_atleast(3.5)
+      # Otherwise HAProxy may move into an empty folder, where Lua reaches neither its sockets nor the Secrets.
+      chroot /
+    .endif
     .if feature(LUA)
       # The settings of the Lua scripts. Times are in milliseconds.
       setenv REDISHA_MEMBERS 3
@@ -874,7 +878,7 @@ spec:
             topologyKey: kubernetes.io/hostname
       initContainers:
       - name: config-init
-        image: public.ecr.aws/docker/library/haproxy:3.2.27-alpine
+        image: public.ecr.aws/docker/library/haproxy:3.4.11-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -915,7 +919,7 @@ spec:
           readOnly: true
       containers:
       - name: haproxy
-        image: public.ecr.aws/docker/library/haproxy:3.2.27-alpine
+        image: public.ecr.aws/docker/library/haproxy:3.4.11-alpine
         imagePullPolicy: IfNotPresent
         env:
         - name: POD_NAMESPACE
@@ -1020,7 +1024,7 @@ metadata:
   annotations:
     redisha.dev/create-redis-secret: |
       od -An -N16 -tx1 /dev/urandom | tr -d ' \n' | kubectl create secret generic metrics-redis-ha -n observability --from-file=auth=/dev/stdin
-    redisha.dev/version: 2.0.0
+    redisha.dev/version: 2.1.0
 spec:
   serviceName: metrics-redis-ha
   replicas: 3
@@ -1347,7 +1351,7 @@ spec:
         - name: redisha-state
           mountPath: /run/redisha/state
       - name: redis-exporter
-        image: quay.io/oliver006/redis_exporter:v1.97.0
+        image: quay.io/oliver006/redis_exporter:v1.101.1
         imagePullPolicy: IfNotPresent
         env:
         - name: REDIS_ADDR

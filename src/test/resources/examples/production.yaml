@@ -782,6 +782,10 @@ data:
       # Lua sees booleans as in all earlier versions of HAProxy.
       tune.lua.bool-sample-conversion pre-3.1-bug
     .endif
+    .if feature(LUA) && version_atleast(3.5)
+      # Otherwise HAProxy may move into an empty folder, where Lua reaches neither its sockets nor the Secrets.
+      chroot /
+    .endif
     .if feature(LUA)
       # The settings of the Lua scripts. Times are in milliseconds.
       setenv REDISHA_MEMBERS 3
@@ -1277,7 +1281,7 @@ spec:
             component: haproxy
       initContainers:
       - name: config-init
-        image: public.ecr.aws/docker/library/haproxy:3.2.27-alpine
+        image: public.ecr.aws/docker/library/haproxy:3.4.11-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -1321,7 +1325,7 @@ spec:
           readOnly: true
       containers:
       - name: haproxy
-        image: public.ecr.aws/docker/library/haproxy:3.2.27-alpine
+        image: public.ecr.aws/docker/library/haproxy:3.4.11-alpine
         imagePullPolicy: IfNotPresent
         env:
         - name: POD_NAMESPACE
@@ -1440,7 +1444,7 @@ metadata:
     app.kubernetes.io/managed-by: redisha
     cache-redis-ha: replica
   annotations:
-    redisha.dev/version: 2.0.0
+    redisha.dev/version: 2.1.0
 spec:
   serviceName: cache-redis-ha
   replicas: 3
@@ -1804,7 +1808,7 @@ spec:
         - name: redisha-state
           mountPath: /run/redisha/state
       - name: redis-exporter
-        image: quay.io/oliver006/redis_exporter:v1.97.0
+        image: quay.io/oliver006/redis_exporter:v1.101.1
         imagePullPolicy: IfNotPresent
         env:
         - name: REDIS_ADDR
@@ -2017,7 +2021,7 @@ spec:
               readOnly: true
           containers:
           - name: store
-            image: docker.io/rclone/rclone:1.76.0
+            image: docker.io/rclone/rclone:1.76.1
             imagePullPolicy: IfNotPresent
             command:
             - sh

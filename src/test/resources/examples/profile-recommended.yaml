@@ -416,6 +416,10 @@ data:
       # Lua sees booleans as in all earlier versions of HAProxy.
       tune.lua.bool-sample-conversion pre-3.1-bug
     .endif
+    .if feature(LUA) && version_atleast(3.5)
+      # Otherwise HAProxy may move into an empty folder, where Lua reaches neither its sockets nor the Secrets.
+      chroot /
+    .endif
     .if feature(LUA)
       # The settings of the Lua scripts. Times are in milliseconds.
       setenv REDISHA_MEMBERS 3
@@ -843,7 +847,7 @@ spec:
             topologyKey: kubernetes.io/hostname
       initContainers:
       - name: config-init
-        image: public.ecr.aws/docker/library/haproxy:3.2.27-alpine
+        image: public.ecr.aws/docker/library/haproxy:3.4.11-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -879,7 +883,7 @@ spec:
           readOnly: true
       containers:
       - name: haproxy
-        image: public.ecr.aws/docker/library/haproxy:3.2.27-alpine
+        image: public.ecr.aws/docker/library/haproxy:3.4.11-alpine
         imagePullPolicy: IfNotPresent
         env:
         - name: POD_NAMESPACE
@@ -980,7 +984,7 @@ metadata:
   annotations:
     redisha.dev/create-redis-secret: |
       od -An -N16 -tx1 /dev/urandom | tr -d ' \n' | kubectl create secret generic redis-ha -n default --from-file=auth=/dev/stdin
-    redisha.dev/version: 2.0.0
+    redisha.dev/version: 2.1.0
 spec:
   serviceName: redis-ha
   replicas: 3

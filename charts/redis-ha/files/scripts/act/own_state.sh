@@ -34,13 +34,15 @@ keep_settings() {
 
 
 keep_users() {
-    local acl users verb name rules reply door=open
+    local acl users verb name rules reply door=open can_hide=1
     acl=$(first_line "$STATE/acl-command" | grep . || echo acl)
     users=$(echo "$acl list" | redis_at localhost) || return
     case $users in 'user '* | NOAUTH* | NOPERM*) keep_accounts "$users" ;; esac
     case $users in 'user '*) ;; *) return 1 ;; esac
     if is_door_closed; then door=closed; fi
-    printf '%s\n' "$users" | WANTED=$(gate_users) awk -v access="$(first_line "$STATE/redis.access")" -v door=$door -f "$SCRIPTS/users.awk" |
+    if [ -e /data/conf/cannot-hide ]; then can_hide=0; fi
+    printf '%s\n' "$users" |
+        WANTED=$(gate_users) awk -v access="$(first_line "$STATE/redis.access")" -v door=$door -v can_hide=$can_hide -f "$SCRIPTS/users.awk" |
         while read -r verb name rules; do
             reply=$(printf '%s\n' "$acl $verb $name $rules" | redis_at localhost) || true
             case $reply:$rules in
@@ -48,6 +50,11 @@ keep_users() {
                 OK:-replconf*)
                     echo "Redis hides outside replicas of the user $name from Sentinel"
                     redis_at localhost client kill type replica user "$name" </dev/null >/dev/null || true
+                    ;;
+
+                *'SETUSER modifier'*:-replconf*)
+                    echo "Redis cannot hide outside replicas of the user $name from Sentinel: $reply"
+                    : >/data/conf/cannot-hide
                     ;;
                 *) echo "The guard has told Redis 'acl $verb $name': $reply" ;;
             esac

@@ -33,7 +33,7 @@ note_login() {
 keep_door() {
     if ! has_door; then return 0; fi
     if ! wants_door_closed; then
-        if is_door_closed; then set_door + SUBSCRIBE 'A member has other logins or an earlier version, so Sentinel accepts messages from anybody'; fi
+        if is_door_closed; then set_door + SUBSCRIBE 'A member has other logins or no door, so Sentinel accepts messages from anybody'; fi
     elif is_door_closed; then
         introduce_members
     else

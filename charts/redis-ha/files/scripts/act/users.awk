@@ -14,9 +14,9 @@ gated && $2 == "default" && (door == "closed") != (index($0 " ", " -slaveof ") >
 
 
 
-gated && access != "open" && $2 != "redisha-guard" && may_tell_port() {
+gated && can_hide && access != "open" && $2 != "redisha-guard" && may_tell_port() {
     print "setuser", $2, "-replconf +replconf|ack +replconf|capa +replconf|ip-address +replconf|rdb-only +replconf|rdb-filter-only",
-        "+replconf|version +replconf|set-rdb-client-id"
+        "+replconf|rdb-no-compress +replconf|compression +replconf|version +replconf|set-rdb-client-id"
 }
 
 END { for (name in wanted) print "setuser", wanted[name] }

@@ -21,10 +21,13 @@ if [ "$BY_NAME" = false ]; then OWN=$(getent ahosts "${OWN%%.*}" | awk 'NR == 1 
 
 
 ask() (
-    local tls="$2" port="$3"
+    local tls="$2" port="$3" any_name=
     if [ -n "$1" ]; then export REDISCLI_AUTH="$1"; fi
     shift 3
-    timeout 2 redis-cli ${tls:+--tls --cert "$TLS_CERT" --key "$TLS_KEY" ${TLS_CA:+--cacert "$TLS_CA"}} -p "$port" -h "$@" 2>/dev/null
+
+    if [ -n "$tls" ] && redis-cli --no-verify-hostname --version >/dev/null 2>&1; then any_name=--no-verify-hostname; fi
+    timeout 2 redis-cli ${any_name:+"$any_name"} ${tls:+--tls --cert "$TLS_CERT" --key "$TLS_KEY" ${TLS_CA:+--cacert "$TLS_CA"}} \
+        -p "$port" -h "$@" 2>/dev/null
 )
 
 

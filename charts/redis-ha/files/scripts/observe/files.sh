@@ -51,7 +51,8 @@ final_deletions() {
 
 dump_header() {
     { head -c $HEADER_BYTES "$(path_of dump)" || head -c $HEADER_BYTES "$(appended_files | head -n 1)"; } >/data/conf/format.head || return 0
-    redis-check-rdb /data/conf/format.head | awk '/AUX FIELD (ctime|repl-id|repl-offset) / { gsub(/[^0-9a-f]/, "", $7); printf "%s=%s ", $5, $7 }'
+    redis-check-rdb /data/conf/format.head |
+        awk 'sub(/.*AUX FIELD /, "") && $1 ~ /^(ctime|repl-id|repl-offset)$/ { gsub(/[^0-9a-f]/, "", $3); printf "%s=%s ", $1, $3 }'
 } 2>/dev/null
 
 

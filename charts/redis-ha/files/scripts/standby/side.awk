@@ -30,9 +30,7 @@ BEGIN {
     OTHER_KEYS = "older|unrelated"
     SECOND_SOURCE = "writable|blocked"
     RECORD = "side term used ordered given touched planned ticket lifts source stream reached wrote synced blocks covers yields upto unique"
-    NOTE = "rules holds expects other better heard since forwards copy behind goal asked tries retry keeps orders told diverged waits calm"
-
-    note["rules"] = 4
+    NOTE = "holds expects other better heard since forwards copy behind goal asked tries retry keeps orders told diverged waits calm"
 }
 
 $1 == "own" { read_fields($0, own); me = own["member"]; now = own["now"] + 0 }

@@ -2,8 +2,6 @@
 # shellcheck shell=sh disable=SC2034,SC3043
 
 
-PROTOCOL=4
-
 DAMAGED_RANK=0:0:1
 
 
@@ -55,12 +53,12 @@ offer_copy() {
     if [ "$COPY" = joins ]; then
         offer joins
     elif [ -e /data/conf/damaged ]; then
-        offer "rank=$DAMAGED_RANK keys=no protocol=$PROTOCOL"
+        offer "rank=$DAMAGED_RANK keys=no"
     elif is_diverged; then
 
-        offer "rank=$DAMAGED_RANK keys=no diverged=yes marked=$(echo "offer $COPY" | pick rank)@$(echo "offer $COPY" | pick at) protocol=$PROTOCOL"
+        offer "rank=$DAMAGED_RANK keys=no diverged=yes marked=$(echo "offer $COPY" | pick rank)@$(echo "offer $COPY" | pick at)"
     else
-        offer "$COPY protocol=$PROTOCOL${DISPLACED:+ displaces=$DISPLACED}${SIDE:+ $(side_fields)}"
+        offer "$COPY${DISPLACED:+ displaces=$DISPLACED}${SIDE:+ $(side_fields)}"
     fi
 }
 
