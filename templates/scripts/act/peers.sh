@@ -62,7 +62,7 @@ end_subscription() {
 # sends the message of each that is missing, with the epoch 0, so it changes no master.
 introduce_members() {
     local known name peer id index=0
-    known=$(grep '^sentinel known-sentinel ' /data/conf/sentinel.conf) || true
+    known=$(grep '^sentinel known-sentinel ' /data/conf/sentinel.conf | tr -d '"') || true
     for name in $MEMBERS; do
         eval "id=\${SENTINEL_ID_$index-}"
         index=$((index + 1))

@@ -53,8 +53,9 @@ wants_door_closed() {
     is_standby || ! grep -qsx different $PEERS/*
 }
 
+
 is_door_closed() {
-    grep -qiE '^sentinel rename-command .* PSUBSCRIBE"?$' /data/conf/sentinel.conf
+    grep -qiE '^sentinel rename-command .* "?PSUBSCRIBE"?$' /data/conf/sentinel.conf
 }
 
 

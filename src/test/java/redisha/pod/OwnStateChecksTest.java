@@ -122,6 +122,28 @@ class OwnStateChecksTest extends SecretChecks {
         assertThat(askAs(0, SENTINEL, members.sentinelUser(0), "none", HELLO)).isEqualTo("1");
     }
 
+    /** Valkey writes names and ids in quotes from 9.0.9 on. */
+    @Test
+    void the_door_is_known_in_the_file_of_a_sentinel_that_quotes_its_words() throws IOException {
+        pods(2, OPEN);
+        start(0);
+        members.kill("sentinel", 0);
+        Path conf = members.data(0).resolve("conf/sentinel.conf");
+        write(conf, sentinelConf(0).replaceAll(" (PSUBSCRIBE|[0-9a-f]{40})\\b", " \"$1\""));
+        Path told = members.data(0).resolve("told");
+        String keepDoor =
+                "last_address() { echo 127.0.0.77; }; sentinel_at() { cat >/data/told; }; ADDRESS=own; keep_door </dev/null";
+
+        closeGate("aa.old");
+        inPod(0, keepDoor);
+
+        assertThat(ask(0, REDIS, "SLAVEOF NO ONE")).startsWith("NOPERM");
+        assertThat(told).as("for a Sentinel that it knows at another address").doesNotExist();
+        write(conf, sentinelConf(0).replaceAll("sentinel known-sentinel .*", ""));
+        inPod(0, keepDoor);
+        assertThat(told).content().contains("publish __sentinel__:hello 127.0.0.77,");
+    }
+
     @Test
     void the_door_is_open_only_while_a_member_needs_that() throws IOException {
         pods(2, OPEN);
@@ -201,6 +223,6 @@ class OwnStateChecksTest extends SecretChecks {
     private void assertDoorIsClosed() {
         assertThat(ask(0, SENTINEL, HELLO)).startsWith("NOPERM");
         assertThat(ask(0, REDIS, "SLAVEOF NO ONE")).startsWith("NOPERM");
-        assertThat(sentinelConf(0)).contains("SUBSCRIBE PSUBSCRIBE", "SLAVEOF REPLICAOF");
+        assertThat(sentinelConf(0).replace("\"", "")).contains("SUBSCRIBE PSUBSCRIBE", "SLAVEOF REPLICAOF");
     }
 }
