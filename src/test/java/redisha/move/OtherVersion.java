@@ -19,7 +19,7 @@ final class OtherVersion implements AutoCloseable {
 
     /** @param version two digits, such as {@code 6.0}, so that the answer keeps its length */
     OtherVersion(LocalRedis redis, String version) throws IOException {
-        UnaryOperator<String> edit = text -> text.replaceAll("(?<=redis_version:)\\d\\.\\d", version);
+        UnaryOperator<String> edit = text -> text.replaceAll("(?<=redis_version:)\\d\\.\\d(\\d?)\\.", version + ".$1");
         threads.submit(() -> {
             while (true) {
                 Socket client = listener.accept();

@@ -530,7 +530,12 @@ final class Members implements AutoCloseable {
 
     String askWithTls(int index, int port, String secret, String... command) {
         String certs = home(index) + "/tls-certs/";
-        List<String> line = new ArrayList<>(List.of("redis-cli", "-h", address(index), "-p", "" + port, "--tls"));
+        // From 8.12 on, redis-cli wants the address in the certificate. Other versions refuse the option that ends
+        // that.
+        String anyName =
+                "redis-cli --no-verify-hostname --version >&2 && set -- --no-verify-hostname \"$@\"; exec redis-cli \"$@\"";
+        List<String> line =
+                new ArrayList<>(List.of("sh", "-c", anyName, "sh", "-h", address(index), "-p", "" + port, "--tls"));
         line.addAll(List.of(
                 "--cacert",
                 certs + "ca.crt",

@@ -223,6 +223,6 @@ class OwnStateChecksTest extends SecretChecks {
     private void assertDoorIsClosed() {
         assertThat(ask(0, SENTINEL, HELLO)).startsWith("NOPERM");
         assertThat(ask(0, REDIS, "SLAVEOF NO ONE")).startsWith("NOPERM");
-        assertThat(sentinelConf(0).replace("\"", "")).contains("SUBSCRIBE PSUBSCRIBE", "SLAVEOF REPLICAOF");
+        assertThat(sentinelConf(0)).contains("SUBSCRIBE PSUBSCRIBE", "SLAVEOF REPLICAOF");
     }
 }

@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Collectors;
 import redisha.model.Release;
+import redisha.redis.RedisWords;
 import redisha.support.Await;
 
 /** What the tests of {@code secrets/} share: members without a guard, which follow their Secrets only in the rounds that a test runs. */
@@ -138,7 +140,11 @@ abstract class SecretChecks extends ScriptChecks {
         return Files.readString(members.data(index).resolve("conf/setting")).replaceFirst("\n$", "");
     }
 
+    /** Without the quotes that newer versions put around the last word of a line. */
     String sentinelConf(int index) {
-        return Members.read(members.data(index).resolve("conf/sentinel.conf"));
+        return Members.read(members.data(index).resolve("conf/sentinel.conf"))
+                .lines()
+                .map(line -> line.matches("sentinel .*\"") ? String.join(" ", RedisWords.split(line)) : line)
+                .collect(Collectors.joining("\n"));
     }
 }
