@@ -150,7 +150,8 @@ redis:
     # (yes), or writes it to a file first (no).
     repl-diskless-sync: "yes"
 
-    # Compresses the saved data. Costs a little CPU and saves disk.
+    # Compresses the saved data. Costs a little CPU and saves disk. Valkey's lz4
+    # and zstd are refused, since restore cannot read such a dump.
     rdbcompression: "yes"
 
     # Adds a checksum to the saved data, so that Redis notices damage when it

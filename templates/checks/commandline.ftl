@@ -1,4 +1,4 @@
-<#-- A customCommand or customArgs that erases data, or gets the other half of "sh SCRIPT" although it may be meant for the server. -->
+<#-- A customCommand or customArgs that endangers data, or gets the other half of "sh SCRIPT" although it may be meant for the server. -->
 <#import "lib.ftl" as c>
 <#import "../objects/start.ftl" as start>
 
@@ -22,7 +22,12 @@
 </#macro>
 
 <#list ["customCommand", "customArgs"] as key>
-  <#if (values.redis[key]![])?join(" ")?contains("--preload-file")>
+  <#assign given = (values.redis[key]![])?join(" ")?lower_case>
+  <#if given?matches(r"(?s).*--rdbcompression\W+(lz4|zstd).*")>
+    <@c.error "packed-dump", "redis." + key, "has an --rdbcompression that would pack the whole dump, so that 'redisha restore' could not read it",
+        "Remove it."/>
+  </#if>
+  <#if given?contains("--preload-file")>
     <@c.error "preload-file", "redis." + key, "has --preload-file, which would erase at every start all writes since the last one",
         "Remove it. To begin with a dump, use the section restore or 'redisha restore'."/>
   </#if>

@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
  * @param number 7.2 is 702; the tag 7 is the newest 7.x, 799
  */
 public record ImageVersion(String product, int number) {
-    /** Matches the images whose Sentinel counts old votes again after a failover. */
+    /** Matches the images whose Sentinel counts old votes again after a failover. A digest may be of any patch. */
     public static final String KEEPS_OLD_VOTES =
-            "(.*/)?valkey(-sentinel|-bundle)?:v?9\\.(1\\.[0-3]|2\\.0-rc\\d)([-_@].*)?";
+            "(.*/)?valkey(-sentinel|-bundle)?:v?9\\.((1\\.[0-3]|2\\.0-rc\\d)([-_@].*)?|1(-[^@]*)?@.*)";
 
     private static final int NEWEST_MINOR = 99;
 

@@ -30,7 +30,7 @@ public record Profile(String name, String summary, String text, Tree.Mapping val
     private static final Set<String> ON_DEFAULTS = Set.of(STANDARD, "fast-failover", "home-lab");
 
     /** What remains of the profile redis-ha beside them: versions, objects, and a field that cannot change. */
-    private static final Set<String> KEPT_OF_CHART = Set.of("image", "exporter", "rbac", "podManagementPolicy");
+    private static final Set<String> KEPT_OF_CHART = Set.of("image", "rbac", "podManagementPolicy");
 
     /** Read once, also when many releases build on them. */
     private static final Map<String, Profile> LOADED = new ConcurrentHashMap<>();

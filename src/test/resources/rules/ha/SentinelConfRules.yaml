@@ -160,6 +160,7 @@ sentinel-keeps-old-votes:
     - StatefulSet/cache-server spec.template.spec.containers[sentinel].image: valkey/valkey:9.1.0
     - StatefulSet/cache-server spec.template.spec.containers[sentinel].image: valkey/valkey:9.1.3-alpine
     - StatefulSet/cache-server spec.template.spec.containers[sentinel].image: valkey/valkey:9.2.0-rc2
+    - StatefulSet/cache-server spec.template.spec.containers[sentinel].image: valkey/valkey:9.1-alpine@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
   mutants:
     - StatefulSet/orders-redis-ha-server spec.template.spec.containers[sentinel].image: valkey/valkey:9.1.1-alpine
 
