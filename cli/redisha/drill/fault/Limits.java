@@ -25,8 +25,8 @@ final class Limits {
     /** A watchdog looks every 60 s by default and acts on what it has seen three times. */
     static final Duration WATCHDOG = Duration.ofSeconds(120);
 
-    /** Sentinel waits two periods of INFO (sentinel.c) before a master that calls itself a replica is down. */
-    static final Duration WRONG_ROLE = Duration.ofSeconds(20);
+    /** Sentinel sees within one period of INFO that a master calls itself a replica, and then waits two more (sentinel.c). */
+    static final Duration WRONG_ROLE = Duration.ofSeconds(30);
 
     /** Milliseconds until a replica has what the master acknowledged. */
     private static final int REPLICATION = 10;
