@@ -15,7 +15,7 @@ import redisha.support.Await;
 
 /** One connection that speaks Redis's protocol. */
 final class Wire implements AutoCloseable {
-    private static final Set<String> READING = Set.of("GET", "EXISTS", "DBSIZE", "LRANGE", "ROLE", "INFO");
+    private static final Set<String> REPEATABLE = Set.of("GET", "EXISTS", "DBSIZE", "LRANGE", "ROLE", "INFO", "ACL");
 
     /** Three Sentinels and a guard may give the same order at the same moment. */
     private static final int ORDERS = 4;
@@ -31,10 +31,10 @@ final class Wire implements AutoCloseable {
 
     /**
      * One command on a connection of its own; the empty text when nobody answers. With each order, a Sentinel or a guard closes the
-     * connections of all clients, so a command that only reads is then sent again, or a key would seem to be missing.
+     * connections of all clients, so a command that may run twice is then sent again, or a key would seem to be missing.
      */
     static String ask(String host, int port, String password, String... command) {
-        for (int left = READING.contains(command[0]) ? ORDERS : 0; ; left--) {
+        for (int left = REPEATABLE.contains(command[0]) ? ORDERS : 0; ; left--) {
             try (Wire wire = new Wire(host, port)) {
                 return wire.sendAs(password, command);
             } catch (ConnectException | SocketTimeoutException e) {
