@@ -102,9 +102,6 @@ sentinel:
     failover-timeout: 180000
     # All replicas sync from a new master at once, and none of them answers reads meanwhile.
     parallel-syncs: 5
-  lifecycle:
-    # The Sentinel of a stopping pod does not wait for its Redis to hand over.
-    preStop: null
   startupProbe:
     # As in DandyDeveloper's chart.
     initialDelaySeconds: 5

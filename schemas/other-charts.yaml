@@ -410,7 +410,6 @@ steps:
         member.persistence.annotations: persistentVolume.annotations
         member.persistence.labels: persistentVolume.labels
         member.emptyDir: emptyDir
-        member.persistentVolumeClaimRetentionPolicy.enabled: {true: {}, false: {}}
         member.persistentVolumeClaimRetentionPolicy: persistentVolumeClaimRetentionPolicy
         member.persistence.path: {/data: {}}
         (member|sentinel|metrics).(startupProbe|livenessProbe|readinessProbe): &times redisha has other checks, with times that fit them.
@@ -499,7 +498,6 @@ steps:
         persistence.size: persistentVolume.size
         persistence.storageClass: persistentVolume.storageClass
         persistence.accessMode: {ReadWriteOnce: {}, else: Write it into the list persistentVolume.accessModes.}
-        persistentVolumeClaimRetentionPolicy.enabled: {true: {}, false: {}}
         persistentVolumeClaimRetentionPolicy: persistentVolumeClaimRetentionPolicy
         persistence.annotations: persistentVolume.annotations
         persistence.labels: persistentVolume.labels
@@ -601,7 +599,8 @@ steps:
         (persistence|replica.persistence|dataStorage).accessModes: persistentVolume.accessModes
         (persistence|dataStorage).annotations: persistentVolume.annotations
         (persistence|dataStorage).labels: persistentVolume.labels
-        replica.persistentVolumeClaimRetentionPolicy: persistentVolumeClaimRetentionPolicy
+        replica.persistentVolumeClaimRetentionPolicy.whenDeleted: {Delete: {persistentVolumeClaimRetentionPolicy: {enabled: true, whenDeleted: Delete}}, Retain: {}}
+        replica.persistentVolumeClaimRetentionPolicy.whenScaled: {Delete: {persistentVolumeClaimRetentionPolicy: {enabled: true, whenScaled: Delete}}, Retain: {}}
         (startupProbe|livenessProbe|readinessProbe|terminationGracePeriodSeconds|replica.terminationGracePeriodSeconds): *times
         (podSecurityContext|securityContext|sentinel.securityContext|haproxy.podSecurityContext|haproxy.securityContext): *user
         (service|haproxy.service).type: haproxy.service.type

@@ -52,4 +52,4 @@ Try it by asking a Sentinel for the master:
 <#assign runbook = (release.runbookUrl != "")?then(release.runbookUrl, "docs/runbook.md")>
 Read on<#if release.runbookUrl == ""> in redisha's repository</#if>:
   [=runbook?replace("runbook.md", "operate.md")]   to monitor, change or remove the release
-  [=runbook]   when something is wrong, with NS=[=names.namespace] and NAME=[=names.full]
+  [=runbook]   when something is wrong, with [=names.inRunbook]

@@ -188,6 +188,13 @@ redis:
   # cannot load such data without them.
   bundledModules: false
 
+  # Lets clients of Valkey prefer a replica in their own zone.
+  availabilityZone:
+    # Gives each member the zone from its pod's label
+    # topology.kubernetes.io/zone, which Kubernetes sets from 1.35 on. It needs
+    # Valkey 8 or newer.
+    enabled: false
+
   # Commands that clients cannot use at all. Never list CONFIG, SLAVEOF,
   # REPLICAOF or PSYNC: Sentinel needs them.
   disableCommands:
@@ -224,6 +231,10 @@ redis:
     # How many checks in a row must fail before the container is restarted.
     # failureThreshold: 3
 
+    # A whole probe of your own, as Kubernetes writes it. It replaces this one,
+    # even if that is off.
+    override: {}
+
   # Checks that this member can serve clients: it answers, and it is master or
   # connected to the master. Keep this probe or the startup probe on, or a
   # rollout does not wait for the sync.
@@ -245,6 +256,11 @@ redis:
 
     # How many checks in a row must fail before the pod counts as not ready.
     # failureThreshold: 2
+
+    # A whole probe of your own, as Kubernetes writes it. It replaces this one,
+    # even if that is off. The pod is still ready only while the member is in
+    # sync.
+    override: {}
 
   # Lets a new member become ready quickly, and holds back the liveness probe.
   # After half of failureThreshold it also passes for a Redis that still loads,
@@ -270,6 +286,10 @@ redis:
 
     # How many checks in a row must fail before the container is restarted.
     # failureThreshold: 300
+
+    # A whole probe of your own, as Kubernetes writes it. It replaces this one,
+    # even if that is off.
+    override: {}
 
   # Seconds a Redis pod has to hand over and to save its data before it is
   # killed. 0: the default of Kubernetes, 30.
@@ -442,6 +462,10 @@ sentinel:
     # How many checks in a row must fail before the container is restarted.
     # failureThreshold: 3
 
+    # A whole probe of your own, as Kubernetes writes it. It replaces this one,
+    # even if that is off.
+    override: {}
+
   # Checks that this Sentinel answers.
   readinessProbe:
     # Turns this probe on or off.
@@ -461,6 +485,10 @@ sentinel:
 
     # How many checks in a row must fail before the pod counts as not ready.
     failureThreshold: 5
+
+    # A whole probe of your own, as Kubernetes writes it. It replaces this one,
+    # even if that is off.
+    override: {}
 
   # Gives Sentinel time to start before the liveness probe begins.
   startupProbe:
@@ -482,6 +510,10 @@ sentinel:
 
     # How many checks in a row must fail before the container is restarted.
     # failureThreshold: 60
+
+    # A whole probe of your own, as Kubernetes writes it. It replaces this one,
+    # even if that is off.
+    override: {}
 
   # What runs in the Sentinel container right after its start (postStart) and
   # before its end (preStop).
@@ -535,6 +567,30 @@ splitBrainDetection:
   # the probe out.
   # readinessProbe: null
 
+  # Holds the other two probes back until it has passed. Copied into the pod as
+  # it is.
+  startupProbe: {}
+
+  # Not needed. It tunes a script of DandyDeveloper's chart, whose work the
+  # guard does.
+  # masterlessWaitRounds: null
+
+  # Not needed. It tunes a script of DandyDeveloper's chart, whose work the
+  # guard does.
+  # masterlessConfirmations: null
+
+  # Not needed. It tunes a script of DandyDeveloper's chart, whose work the
+  # guard does.
+  # masterlessConfirmInterval: null
+
+  # Not needed. It tunes a script of DandyDeveloper's chart, whose work the
+  # guard does.
+  # promoteScanAttempts: null
+
+  # Not needed. It tunes a script of DandyDeveloper's chart, whose work the
+  # guard does.
+  # maxStaleMasterFailures: null
+
 # ===== HAProxy =====
 
 # HAProxy, which gives clients one address that always routes to the current
@@ -560,7 +616,7 @@ haproxy:
     repository: public.ecr.aws/docker/library/haproxy
 
     # Tag of that image. A digest may follow it.
-    tag: 3.4.11-alpine
+    # tag: 3.4.11-alpine
 
     # When a node fetches the image: each time, only when it is missing, or
     # never.
@@ -702,6 +758,10 @@ haproxy:
     # than the longest pause between messages to your Pub/Sub subscribers.
     tunnel: 1h
 
+    # Longest wait of a client beyond haproxy.backendMaxConn. Empty:
+    # haproxy.timeout.connect.
+    queue: ""
+
   # Time between two checks of the same server, with a unit such as 500ms or 1s.
   # Lua finds a new master sooner: see haproxy.voteInterval.
   # checkInterval: 1s
@@ -728,6 +788,28 @@ haproxy:
   # number. null: HAProxy reserves memory for as many connections as the node
   # allows, which can be too much.
   # maxconn: 4096
+
+  # Most connections from one HAProxy pod to one member. Further clients wait
+  # for haproxy.timeout.queue. Empty or 0: no limit.
+  backendMaxConn: ""
+
+  # HAProxy always follows changes in DNS, with the domain and the address
+  # family that the members use.
+  resolvers:
+    # Applies holdValid, and adds the section "resolvers kubedns" for servers in
+    # haproxy.extraConfig.
+    # enabled: false
+
+    # Time until HAProxy asks for a name again. For headless announce Services
+    # it asks each second.
+    holdValid: 10s
+
+    # Not needed. The pod reads the cluster's domain from its resolv.conf.
+    # clusterDomain: ""
+
+    # Not needed. HAProxy must dial the address that the Sentinels name, which
+    # is IPv6 if a Service has both.
+    # preferFamily: ""
 
   # Restarts HAProxy when it no longer answers. Only the times can be changed,
   # not the check. null removes the probe.
@@ -759,6 +841,11 @@ haproxy:
     # Listens on IPv6 as well as IPv4. On a node without IPv6, HAProxy listens
     # on IPv4 only.
     enabled: true
+
+  # A section "global" of your own. It follows the generated one, so its
+  # settings win. Its maxconn replaces haproxy.maxconn. Expressions in {{ }} are
+  # filled in.
+  globalConfig: null
 
   # Lines added at the end of the generated haproxy.cfg, exactly as written.
   extraConfig: null
@@ -930,6 +1017,15 @@ haproxy:
     # DoNotSchedule: a pod waits until it can follow the rule. ScheduleAnyway:
     # it follows the rule if possible. Empty: ScheduleAnyway.
     # whenUnsatisfiable: ""
+
+    # Labels whose values a pod must share to be counted, such as
+    # controller-revision-hash and pod-template-hash, which spread each revision
+    # by itself.
+    # matchLabelKeys: []
+
+    # Honor: nodes whose taints the pod does not tolerate do not count. Empty:
+    # Ignore.
+    # nodeTaintsPolicy: ""
 
   # PriorityClass of the HAProxy pods. Empty: global.priorityClassName.
   priorityClassName: ""
@@ -1464,6 +1560,9 @@ restore:
     # false: off.
     source: ""
 
+  # Not needed. Unfinished dumps are removed at every start of Redis.
+  # removeStaleTemporaryFiles: false
+
 # Pairs the release with a Redis in another cluster: one side takes the writes,
 # and the other keeps a live copy. See [the standby](standby.md).
 standby:
@@ -1508,12 +1607,15 @@ join:
 
 # Whether Kubernetes deletes the volumes of members that no longer exist. By
 # default it keeps them.
-persistentVolumeClaimRetentionPolicy: {}
+persistentVolumeClaimRetentionPolicy:
+  # Applies the two keys below. Without it, all volumes are kept.
+  # enabled: false
+
   # What happens to the volumes when the StatefulSet is deleted.
-  # whenDeleted: ""
+  whenDeleted: Retain
 
   # What happens to the volume of a member when replicas is lowered.
-  # whenScaled: ""
+  whenScaled: Retain
 
 # A folder of the node for the data, used if persistentVolume.enabled is off.
 hostPath:
@@ -1556,6 +1658,15 @@ topologySpreadConstraints:
   # DoNotSchedule: a pod waits until it can follow the rule. ScheduleAnyway: it
   # follows the rule if possible. Empty: ScheduleAnyway.
   whenUnsatisfiable: ""
+
+  # Labels whose values a pod must share to be counted, such as
+  # controller-revision-hash and pod-template-hash, which spread each revision
+  # by itself.
+  matchLabelKeys: []
+
+  # Honor: nodes whose taints the pod does not tolerate do not count. Empty:
+  # Ignore.
+  nodeTaintsPolicy: ""
 
 # The whole affinity of the Redis pods, as a map or as a string. Replaces
 # hardAntiAffinity and additionalAffinities. Expressions in {{ }} are filled in.
@@ -1725,6 +1836,20 @@ enableServiceLinks: true
 # ports 6379 and 26379 within the release.
 # keepMemberPorts: true
 
+# The Services by which the members reach each other, one for each.
+announceServices: {}
+  # Their names lead to the address of the pod, so a member has a new address in
+  # each pod. Kubernetes cannot change this in an installed release.
+  # headless: false
+
+# Whether the Services of the members have one address family or two. With two,
+# members go by their IPv6 address. Empty: the default of the cluster.
+ipFamilyPolicy: ""
+
+# Address families of the Services of the members. Kubernetes cannot change the
+# first one in an installed release.
+ipFamilies: []
+
 # The service mesh of the namespace. The pods and Services get the settings that
 # it needs; see docs/platforms.md.
 serviceMesh: none
@@ -1737,9 +1862,17 @@ serviceMesh: none
 nameOverride: ""
 
 # Full base name of the objects, instead of the one made from release name and
-# redis-ha. At most 45 characters, since the names of pods and their labels are
-# made of it.
+# redis-ha. With the default statefulSetSuffix it has at most 45 characters,
+# since the names of pods and their labels are made of it.
 fullnameOverride: ""
+
+# What follows the base name in the names of the StatefulSet, its pods and their
+# PVCs. It may be empty. Another one starts a release without data.
+statefulSetSuffix: server
+
+# Name of the volume with the data, with which the names of the PVCs begin.
+# Empty: data. Kubernetes cannot change it for existing PVCs.
+# dataVolumeOverride: ""
 
 # Labels of the Redis pods only.
 labels: {}

@@ -8,9 +8,11 @@ compares the values with it.
     {{- include "redisha.values" . }}
     {{- include "redisha.check.input" . }}
     {{- $_ := set . "kept" dict }}
-    {{- if .Release.IsUpgrade }}
-      {{- $name := print (include "redis-ha.fullname" .) "-server" }}
-      {{- $_ := set . "installed" (lookup "apps/v1" "StatefulSet" .Release.Namespace $name) }}
+    {{- /* An install can take over the objects that a tool has applied from another chart. */}}
+    {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "redis-ha.statefulSetName" .) }}
+      {{- if or $.Release.IsUpgrade (ne (dig "metadata" "labels" "heritage" "" .) "redisha") }}
+        {{- $_ := set $ "installed" . }}
+      {{- end }}
     {{- end }}
     {{- if .installed }}
       {{- include "redisha.installed.keep" . }}
@@ -24,7 +26,7 @@ compares the values with it.
     {{- include "redisha.check" (list . "release" "halves" "rules") }}
     {{- include "redisha.conflicts" . }}
     {{- include "redisha.files" . }}
-    {{- if .Release.IsUpgrade }}
+    {{- if or .Release.IsUpgrade .installed }}
       {{- include "redisha.update" . }}
     {{- end }}
     {{- /* The templates of a parent chart run after ours, and find the defaults that values.yaml only shows. */}}

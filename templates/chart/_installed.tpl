@@ -8,10 +8,17 @@
   {{- end }}
   {{- $proxies := dict }}
   {{- if .Values.haproxy.enabled }}
-    {{- with lookup "apps/v1" "Deployment" .Release.Namespace (print (include "redis-ha.fullname" .) "-haproxy") }}
+    {{- $name := print (include "redis-ha.fullname" .) "-haproxy" }}
+    {{- if eq (toString .Values.haproxy.kind) "DaemonSet" }}
+      {{- $proxies = lookup "apps/v1" "DaemonSet" .Release.Namespace $name }}
+    {{- end }}
+    {{- with lookup "apps/v1" "Deployment" .Release.Namespace $name }}
       {{- $proxies = . }}
       {{- $_ := set $fixed "haproxy.componentInSelector" (hasKey (dig "spec" "selector" "matchLabels" dict .) "component") }}
     {{- end }}
+  {{- end }}
+  {{- if eq (get $fixed "dataVolumeOverride") (include "redis-ha.dataVolumeName" .) }}
+    {{- $_ := unset $fixed "dataVolumeOverride" }}
   {{- end }}
   {{- range $path, $value := $fixed }}
     {{- $now := include "redisha.valueAt" (list $.Values $path) | fromJsonArray | first }}
@@ -27,7 +34,7 @@
     {{- $_ := set .Values "allowHalfProtection" true }}
   {{- end }}
   {{- include "redisha.derive.start" . }}
-  {{- include "redisha.installed.decide" (list . "logins" "ids") }}
+  {{- include "redisha.installed.decide" (list . "logins" "ids" "image" "proxyImage" "headless") }}
   {{- /* The checks and the members must take this for the user's decision. */}}
   {{- if hasKey .kept "auth" }}
     {{- $_ := set .own "auth" false }}
@@ -54,6 +61,15 @@
       {{- $variables = append $variables .name }}
     {{- end }}
   {{- end }}
+  {{- $images := dict }}
+  {{- range $pod.containers }}
+    {{- $_ := set $images .name .image }}
+  {{- end }}
+  {{- range dig "spec" "template" "spec" "containers" list (last .) }}
+    {{- if eq .name "haproxy" }}
+      {{- $_ := set $images .name .image }}
+    {{- end }}
+  {{- end }}
   {{- $apartBy := list }}
   {{- range dig "spec" "template" "spec" "affinity" "podAntiAffinity" "requiredDuringSchedulingIgnoredDuringExecution" list (last .) }}
     {{- $apartBy = append $apartBy .topologyKey }}
@@ -66,7 +82,14 @@
         "variables" $variables
         "textWithIds" (toJson $pod.initContainers)
         "hasProxies" (not (empty $service))
-        "proxiesApartBy" $apartBy) }}
+        "proxiesApartBy" $apartBy
+        "images" $images
+        "announce" (include "redisha.installed.announce" $top | fromJson)) }}
+{{- end }}
+
+{{/* The spec of the first announce Service, in JSON. */}}
+{{- define "redisha.installed.announce" }}
+  {{- lookup "v1" "Service" .Release.Namespace (print (include "redis-ha.fullname" .) "-announce-0") | dig "spec" dict | toJson }}
 {{- end }}
 
 {{/* Takes the context and some stages of parts/_update-keep.tpl, and applies what they keep. */}}
@@ -107,9 +130,17 @@
 {{/* The fields of a StatefulSet that Kubernetes cannot change, as the values that render them, in JSON. */}}
 {{- define "redisha.installed.values" }}
   {{- $values := dict "podManagementPolicy" (.spec.podManagementPolicy | default "OrderedReady") "persistentVolume.enabled" false }}
+  {{- /* A post-renderer may have added further claims. */}}
+  {{- $name := dig "metadata" "name" "" (first (.spec.volumeClaimTemplates | default list) | default dict) }}
+  {{- range dig "spec" "template" "spec" "containers" list . }}
+    {{- range eq .name "redis" | ternary .volumeMounts list }}
+      {{- $name = eq .mountPath "/data" | ternary .name $name }}
+    {{- end }}
+  {{- end }}
   {{- range .spec.volumeClaimTemplates }}
-    {{- if eq .metadata.name "data" }}
-      {{- $_ := set $values "persistentVolume.enabled" true }}
+    {{- if eq .metadata.name $name }}
+      {{- $_ := set $values "dataVolumeOverride" $name }}
+      {{- $_ = set $values "persistentVolume.enabled" true }}
       {{- $_ = set $values "persistentVolume.size" .spec.resources.requests.storage }}
       {{- $_ = set $values "persistentVolume.accessModes" .spec.accessModes }}
       {{- /* In values, a dash stands for the empty class name. */}}

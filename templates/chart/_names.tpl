@@ -17,6 +17,14 @@
   {{- .Values.fullnameOverride | default $full | trunc 63 | trimSuffix "-" }}
 {{- end }}
 
+{{- define "redis-ha.statefulSetName" }}
+  {{- print (include "redis-ha.fullname" .) "-" (hasKey .Values "statefulSetSuffix" | ternary .Values.statefulSetSuffix "server") | trimSuffix "-" }}
+{{- end }}
+
+{{- define "redis-ha.dataVolumeName" }}
+  {{- .Values.dataVolumeOverride | default "data" | trimSuffix "-" }}
+{{- end }}
+
 {{- define "redis-ha.serviceAccountName" }}
   {{- or .Values.serviceAccount.name (and .Values.serviceAccount.create (include "redis-ha.fullname" .)) "default" }}
 {{- end }}

@@ -9,6 +9,7 @@
 {{- define "redisha.derive.start" }}
   {{- $_ := set . "derived" (dict
         "madeBy" "@MADE_BY@"
+        "checkedChart" "@CHECKED_CHART@"
         "runbookUrl" (empty .Chart.Home | ternary "" (print .Chart.Home "/blob/HEAD/docs/runbook.md"))
         "kubeMinor" (include "redisha.kubeMinor" . | atoi)
         "names" (dict
@@ -16,6 +17,8 @@
           "namespace" .Release.Namespace
           "app" (include "redis-ha.name" .)
           "full" (include "redis-ha.fullname" .)
+          "server" (include "redis-ha.statefulSetName" .)
+          "dataVolume" (include "redis-ha.dataVolumeName" .)
           "serviceAccount" (include "redis-ha.serviceAccountName" .))) }}
   {{- $_ = set . "chartContext" (pick . "Values" "Release" "Capabilities" "Template" "Files" "Chart" "own" "kept" "derived") }}
 {{- end }}

@@ -3,7 +3,7 @@
 {{/* Sets .change, which has the members of redisha's record check.Change, and .nextStep for the notes. Fails with the refusals. */}}
 {{- define "redisha.update" }}
   {{- $_ := set . "change" (dict "byHelm" true "replaced" "" "installed" .installed "files" dict "variables" list "fields" dict "pods" list
-        "newPolicies" list "service" dict "written" list "wasOpen" true) }}
+        "newPolicies" list "service" dict "announce" (include "redisha.installed.announce" . | fromJson) "written" list "wasOpen" true) }}
   {{- range list "auth" "redis.config.maxmemory-policy" }}
     {{- if ne (include "redisha.valueAt" (list $.own .)) "[null]" }}
       {{- $_ := set $.change "written" (append $.change.written .) }}
@@ -36,9 +36,12 @@
   {{- end }}
 {{- end }}
 
-{{/* The StatefulSet beside a new subchart may be that of another subchart. */}}
+{{/* The StatefulSet beside a new subchart may be that of another subchart, unless our announce Service leads to it. */}}
 {{- define "redisha.update.replaced" }}
-  {{- if not (contains "/charts/" .Template.BasePath) }}
+  {{- $earlier := dig "selector" "statefulset.kubernetes.io/pod-name" "" .change.announce | trimSuffix "-0" }}
+  {{- if and $earlier (ne $earlier .derived.names.server) }}
+    {{- $_ := set .change "replaced" $earlier }}
+  {{- else if not (contains "/charts/" .Template.BasePath) }}
     {{- $extra := list }}
     {{- range .derived.extraObjects }}
       {{- $extra = print .kind "/" .metadata.name | append $extra }}

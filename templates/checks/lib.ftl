@@ -96,6 +96,12 @@
   <#return (memoryLimit() * hasDefaultMaxmemory()?then(50, number(values.redis.maxmemoryPercent)) / 104857600)?long>
 </#function>
 
+<#-- Whether the user has given the readiness probe of the guard a check. The default one only finds that the container runs. -->
+<#function hasOwnGuardProbe>
+  <#return on(values.splitBrainDetection.readinessProbe)
+      && !same(valueAt(values, "splitBrainDetection.readinessProbe.exec.command"), ["sh", "-c", "test -d /proc/1"])>
+</#function>
+
 <#-- Takes the spec of a Service, or the values for one. -->
 <#function isExposed service><#return text(service.type)?matches("LoadBalancer|NodePort") || on(service.externalIPs)></#function>
 
@@ -112,6 +118,13 @@
   <#return !text(values.image.tag)?matches(r"v?\d{1,3}(\D.*)?")
       || versionNumber((text(values.image.tag) + ".99")?replace(r"^v?(\d+)(?:[^.\d].*)?(\.\d{1,2}).*$", "$1$2", "r"))
           gt versionNumber(facts.newestCommands[text(values.image.repository)?contains("valkey")?then("valkey", "redis")])>
+</#function>
+
+<#-- The version in a tag as one number. A part that it lacks may be any, and a tag without a version gives 0. -->
+<#function rankOf tag>
+  <#return tag?matches(r"v?\d{1,3}(\D.*)?")?then(
+      versionNumber((tag?replace(r"^v?(\d+(\.\d+)*).*$", "$1", "r") + ".99")?replace(r"^(\d+\.\d+).*$", "$1", "r")) * 1000
+          + number((tag?replace(r"^v?(\d+(\.\d+)*).*$", "$1", "r") + ".999.999")?split(".")[2]), 0)>
 </#function>
 
 <#-- The repository of an image without a digest, and the same with its tag. -->

@@ -31,15 +31,30 @@
   </#if>
 </#if>
 
-<#if !on(values.redis.readinessProbe.enabled) && !on(values.redis.startupProbe.enabled) && release.replicas gt 1>
+<#assign startup = values.redis.startupProbe, readiness = values.redis.readinessProbe>
+<#if release.replicas == 1>
+<#elseif on(readiness.override)>
+  <#if c.hasOwnGuardProbe()>
+    <@c.warning "ready-too-early", "redis.readinessProbe.override",
+        "and splitBrainDetection.readinessProbe both have your own checks, so an update may stop the next member before the last one has its data",
+        "Remove one of the two, or let one of them test that the file /data/conf/ready exists."/>
+  </#if>
+<#elseif !on(readiness.enabled) && (!on(startup.enabled) || on(startup.override))>
   <@c.warning "ready-too-early", "redis.readinessProbe.enabled",
-      "is false and the startup probe is off too, so an update stops the next member before the last one has its data",
-      "Switch redis.readinessProbe or redis.startupProbe on."/>
+      "is false and the startup probe is " + on(startup.override)?then("your own", "off too") + ", so an update stops the next member before the last one has its data",
+      "Switch redis.readinessProbe" + on(startup.override)?then("", " or redis.startupProbe") + " on."/>
+</#if>
+
+<#if on(values.redis.availabilityZone.enabled) && c.repositoryOf(values.image)?matches("(.*/)?redis(-stack(-server)?)?")>
+  <@c.error "valkey-only", "redis.availabilityZone.enabled", "needs Valkey, since Redis does not start with the setting availability-zone",
+      "Remove it, or use an image of Valkey."/>
 </#if>
 
 <#if on(values.passwordsAsFiles) && release.hasPasswords>
   <#list ["redis.customCommand", "redis.customArgs", "redis.lifecycle", "sentinel.customCommand", "sentinel.customArgs", "sentinel.lifecycle",
-      "splitBrainDetection.livenessProbe", "splitBrainDetection.readinessProbe", "haproxy.lifecycle", "haproxy.livenessProbe"] as key>
+      "splitBrainDetection.livenessProbe", "splitBrainDetection.readinessProbe", "splitBrainDetection.startupProbe",
+      "redis.livenessProbe.override", "redis.readinessProbe.override", "redis.startupProbe.override", "sentinel.livenessProbe.override",
+      "sentinel.readinessProbe.override", "sentinel.startupProbe.override", "haproxy.lifecycle", "haproxy.livenessProbe"] as key>
     <#assign command = text(valueAt(values, key))>
     <#-- A command may fill the variable itself, or read the scripts that do. -->
     <#if command?matches(r"(?s).*\$[{(]?(SENTINEL)?AUTH\b.*") && !command?matches(r"(?s).*(\b(SENTINEL)?AUTH=|/(connect|redisha)\.sh).*")>
@@ -134,9 +149,9 @@
 
 <#-- bench/limits has measured a third of this limit with 4,000 clients. -->
 <#if release.hasHaproxy && on(values.redis.containerMemory) && text(valueAt(values, "haproxy.resources.limits.memory")) == "1Gi"
-    && number(values.haproxy.maxconn) gt 8192>
+    && release.haproxy.maxClients gt 8192>
   <@c.warning "proxy-memory", "haproxy.maxconn", "is more than twice the 4096 clients for which redis.containerMemory gives HAProxy a limit of 1Gi",
-      "Set haproxy.resources.limits.memory to " + ((number(values.haproxy.maxconn) + 4095) / 4096)?int + "Gi."/>
+      "Set haproxy.resources.limits.memory to " + ((release.haproxy.maxClients + 4095) / 4096)?int + "Gi."/>
 </#if>
 
 <#if !release.redis.hasPassword && c.exposesAnybody()>

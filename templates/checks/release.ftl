@@ -10,14 +10,22 @@
   <@c.warning "names", "", "the Services would be called " + names.full + "-..., and most clusters refuse a Service whose name begins with a digit",
       "Choose a release name or fullnameOverride that begins with a letter.", origin/>
 </#if>
+<#-- The revision label of the pods adds 11 characters to the name of the StatefulSet, as a Job does to that of its CronJob. A label and
+     the name of a Service hold 63. -->
+<#assign added = [names.server?length - names.full?length + 11, text(names.announce?last)?length - names.full?length,
+    release.hasBackups?then(18, 0), (release.hasHaproxy && on(valueAt(release, "haproxy.hasMetricsService")))?then(16, 0)]?max>
 <#if !names.app?matches("[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?")>
   <@c.error "names", "nameOverride", "'" + c.shown(names.app) + "' is no value that a label can have",
       "Use letters, digits, dashes, dots and underscores, such as cache-1."/>
-<#-- The revision label of the StatefulSet is this, "-server-" and ten characters, and a label holds 63. -->
-<#elseif names.full?length gt 45>
+<#elseif names.full?length + added gt 63>
   <@c.error "names", "", "the object names would begin with '" + c.shown(names.full) + "', which is " + names.full?length
-      + " characters long; Kubernetes would refuse the pods of a StatefulSet of that name",
-      "Choose a release name or fullnameOverride that keeps it within 45 characters.", origin/>
+      + " characters long; Kubernetes would refuse the pods or the Services that are named after it",
+      "Choose a release name or fullnameOverride that keeps it within " + (63 - added) + " characters"
+      + (values.statefulSetSuffix == "server")?then(".", ", or a shorter statefulSetSuffix."), origin/>
+</#if>
+<#if names.dataVolume?matches("config|health|tls-certs|host-sys|script-mount|redisha-.*") || names.dataVolume == "conf" && on(values.configInMemory)>
+  <@c.error "names", "dataVolumeOverride", "is the name of another volume of the members",
+      "Choose another name" + (names.dataVolume == "conf")?then(", or set configInMemory to false.", ".")/>
 </#if>
 <#if !redis.masterGroup?matches("[A-Za-z0-9_.-]+")>
   <@c.error "names", "redis.masterGroupName", "'" + c.shown(redis.masterGroup) + "' is not a name that Sentinel accepts",
@@ -37,7 +45,7 @@
   <#assign retention = values.persistentVolumeClaimRetentionPolicy!{}, cause = "">
   <#if !on(values.persistentVolume.enabled)>
     <#assign cause = (release.hostPath??)?then("the next pods may start on other nodes than their folders", "the members have no volumes")>
-  <#elseif text(retention.whenScaled) == "Delete">
+  <#elseif on(retention.enabled) && text(retention.whenScaled) == "Delete">
     <#assign cause = "persistentVolumeClaimRetentionPolicy.whenScaled is Delete">
   <#elseif !c.savesData(c.givenConfig())>
     <#assign cause = "Redis does not save to its volume">

@@ -19,9 +19,18 @@
   </#if>
 </#if>
 
+<#-- A later version may have pods that call files which this release lacks. The label begins with the chart's name or its alias. -->
+<#assign checked = release.checkedChart, chartVersion = text((metadata.labels!{}).chart)?replace(r"^.*?-(\d+\.\d+\.\d+).*$", "$1", "r")>
+<#if text((metadata.labels!{}).heritage) != "redisha" && chartVersion?matches(r"\d+\.\d+\.\d+")
+    && c.rankOf(chartVersion) gt c.rankOf(checked) && !on(texts(values.ignoreChecks)["adoption/unchecked-chart"])>
+  <@refuse "version", "", "StatefulSet " + server + " is of version " + chartVersion + " of DandyDeveloper's chart, and this redisha has been checked only up to "
+          + checked + ". Pods of a later version may fail during the rollout",
+      "Use a newer redisha. To adopt it anyway, make a backup and add this line to the values: ignoreChecks: {adoption/unchecked-chart: REASON}"/>
+</#if>
+
 <#if change.replaced != "" && !isForced>
   <@refuse "name", "", "StatefulSet " + change.replaced + " is installed, but these values would start " + server + " without its data and logins",
-      withValues + " They need its fullnameOverride or nameOverride. " + anyway/>
+      withValues + " They need its fullnameOverride or nameOverride, and its statefulSetSuffix. " + anyway/>
 </#if>
 
 <#function hasPassword variable><#return change.variables?seq_contains(variable) || change.variables?seq_contains(variable + "_FILE")></#function>
@@ -106,6 +115,7 @@
   <#assign orphan = "run 'kubectl delete statefulset " + server + " -n " + release.names.namespace + " --cascade=orphan' before you ">
   <#assign newVolumes = "; for new ones, follow \"Replace a volume or a node\" in docs/operate.md.">
   <#assign volumes = {
+      "dataVolumeOverride": " New pods then get new PVCs without the data, so first follow \"Save the data\" in the runbook.",
       "persistentVolume.enabled": " New pods then start without the files of the old ones, so first follow \"Save the data\" in the runbook.",
       "persistentVolume.size": " Existing PVCs keep their size, and cannot shrink; to enlarge them, follow \"Grow the volumes\" in docs/operate.md.",
       "persistentVolume.storageClass": " Existing PVCs keep their class" + newVolumes,
@@ -117,6 +127,13 @@
         "Use the installed value. Or " + change.byHelm?then(orphan + "upgrade", "render without --from, and " + orphan + "apply")
             + "; the pods keep running." + (volumes[key]!"") + " [" + id + "]"/>
   </#list>
+</#if>
+
+<#assign isHeadless = text(change.announce.clusterIP) == "None">
+<#if change.announce?has_content && isHeadless != on(values.announceServices.headless)>
+  <@refuse "headless", "", "these values change announceServices.headless, and Kubernetes cannot change that in a Service",
+      "Write " + isHeadless?c + ". To change it, first stop the release with 'replicas: 0' and delete its announce Services"
+          + change.byHelm?then(".", ", and then render without --from.")/>
 </#if>
 
 <#-- Redis 6 keeps counting the old id of a Sentinel, so two of three are no majority until the roll-out has ended. -->
@@ -173,7 +190,7 @@
   <#assign hasMajority = ready * 2 gt members, hasClaims = spec.volumeClaimTemplates?has_content, hasHostPath = false>
   <#assign oldPods = (spec.template!{}).spec!{}>
   <#list oldPods.volumes![] as volume>
-    <#assign hasHostPath = hasHostPath || text(volume.name) == "data" && volume.hostPath??>
+    <#assign hasHostPath = hasHostPath || text(volume.name) == release.names.dataVolume && volume.hostPath??>
   </#list>
   <#-- The installed redis.conf says what Redis saves on its volume, unless another file or an argument overrules it. -->
   <#assign isKnown = directive(oldConfig, "dir")?matches("/data(/.*)?") && directive(oldConfig, "include") == "">

@@ -100,8 +100,8 @@ global
 <#if given.onNoQuorum == "role">
   setenv REDISHA_ON_NO_QUORUM role
 </#if>
-<#if given.maxconn??>
-  setenv REDISHA_MAXCONN [=given.maxconn]
+<#if haproxy.maxClients != 0>
+  setenv REDISHA_MAXCONN [=haproxy.maxClients]
 </#if>
   setenv REDISHA_CONNECT_TIMEOUT [=millis(text(given.timeout.connect))]
   setenv REDISHA_CHECK_TIMEOUT [=[millis(text(given.timeout.check)), checkMillis]?max]
@@ -119,11 +119,11 @@ global
   # Without this script, these versions leave a client hanging if its master goes down during the connect.
   lua-load /usr/local/etc/haproxy/haproxy_closing.lua
 .endif
-<#if given.maxconn??>
-  # [=given.maxconn] for clients, and the rest for Lua.
-  maxconn [=given.maxconn + 8 * release.replicas]
+<#if haproxy.maxClients != 0>
+  # [=haproxy.maxClients] for clients, and the rest for Lua.
+  maxconn [=haproxy.maxconn]
 </#if>
-<#if given.maxThreads?? && !text(given.extraConfig)?contains("nbthread")>
+<#if given.maxThreads?? && !(text(given.extraConfig) + haproxy.globalConfig)?contains("nbthread")>
 .if version_atleast(3.0)
   # HAProxy would start a thread for each processor of the node, whatever the limits of its container are.
   thread-hard-limit [=given.maxThreads]
@@ -135,6 +135,10 @@ global
 <#if release.hasSecrets>
 <#include "haproxy_secrets.cfg.ftl">
 </#if>
+<#if haproxy.globalConfig != "">
+
+[=haproxy.globalConfig?no_esc]
+</#if>
 
 defaults REDIS
   mode tcp
@@ -143,30 +147,42 @@ defaults REDIS
   timeout client [=given.timeout.client]
   timeout check [=given.timeout.check]
   timeout tunnel [=given.timeout.tunnel]
+<#if given.timeout.queue?has_content>
+  timeout queue [=given.timeout.queue]
+</#if>
   # A name that does not resolve at the start may do so later.
   default-server check inter [=given.checkInterval] init-addr last,libc,none resolvers kubernetes
 
 # HAProxy follows a name whose address changes. Trouble with DNS never takes away an address that is known.
 resolvers kubernetes
   parse-resolv-conf
-  timeout resolve 10s
+  timeout resolve [=values.announceServices.headless?then("1s", given.resolvers.enabled?then(given.resolvers.holdValid, "10s"))]
   hold other 24d
   hold refused 24d
   hold nx 24d
   hold timeout 24d
 
-# /healthz says that HAProxy runs, /readyz that it would let a client through to a master.<#if given.maxconn??> /clients says how full it is.</#if>
+<#if given.resolvers.enabled>
+# For the servers of haproxy.extraConfig.
+resolvers kubedns
+  parse-resolv-conf
+  timeout resolve 1s
+  timeout retry 1s
+  hold valid [=given.resolvers.holdValid]
+
+</#if>
+# /healthz says that HAProxy runs, /readyz that it would let a client through to a master.<#if haproxy.maxClients != 0> /clients says how full it is.</#if>
 listen health_check_http_url
   bind [=bind(haproxy.healthPort)?no_esc]<@v6/>
   mode http
   option disable-h2-upgrade
   monitor-uri /healthz
   option dontlognull
-<#if given.maxconn??>
+<#if haproxy.maxClients != 0>
 <#if haproxy.hasReadOnly>
   http-request set-var(txn.readers) fe_conn(ft_redis_slave)
 </#if>
-  http-request return status 200 content-type text/plain lf-string "%[fe_conn(ft_redis_master)<#if haproxy.hasReadOnly>,add(txn.readers)</#if>] of [=given.maxconn]\n" if { path /clients }
+  http-request return status 200 content-type text/plain lf-string "%[fe_conn(ft_redis_master)<#if haproxy.hasReadOnly>,add(txn.readers)</#if>] of [=haproxy.maxClients]\n" if { path /clients }
 </#if>
 <#list release.indexes as i>
   http-request set-var(txn.master) str(R[=i]) if <@elected i/>
@@ -358,16 +374,19 @@ frontend ft_redis_slave
 
 </#if>
 <#macro maxconn>
-<#if given.maxconn??>
+<#if haproxy.maxClients != 0>
   # 1 % of the connections stays free for the health listener.
 <#if haproxy.hasReadOnly>
   tcp-request connection set-var(sess.readers) fe_conn(ft_redis_slave)
 </#if>
-  acl full fe_conn(ft_redis_master)<#if haproxy.hasReadOnly>,add(sess.readers)</#if>,mul(100),div(99) ge [=given.maxconn]
+  acl full fe_conn(ft_redis_master)<#if haproxy.hasReadOnly>,add(sess.readers)</#if>,mul(100),div(99) ge [=haproxy.maxClients]
   tcp-request connection reject if full
 </#if>
 </#macro>
 <#macro maxclients role>
+<#if number(given.backendMaxConn) gt 0>
+  default-server maxconn [=number(given.backendMaxConn)]
+</#if>
 .if feature(LUA)
   # Lua keeps this limit a little below maxclients of Redis, so that checks, Sentinels and replicas still get in.
   tcp-request content lua.refuse [=(role == "master")?then("master", "replicas")] if { be_conn(bk_redis_[=role]),sub(proc.limit_[=role]) gt 0 }

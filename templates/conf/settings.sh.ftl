@@ -3,8 +3,15 @@
 # shellcheck disable=SC2034
 NAMESPACE=[=release.names.namespace]
 FULL_NAME=[=release.names.full]
+STATEFUL_SET=[=release.names.server]
 REPLICAS=[=release.replicas]
 BY_NAME=[=release.sentinel.speaksHostnames?c]
+<#if values.announceServices.headless>
+HEADLESS=true
+</#if>
+<#if text(values.ipFamilyPolicy)?contains("Dual")>
+DUAL_STACK=true
+</#if>
 TLS_CA=<#if release.hasTls>[=release.tls.ca]</#if>
 TLS_CERT=<#if release.hasTls>[=release.tls.cert]</#if>
 TLS_KEY=<#if release.hasTls>[=release.tls.key]</#if>

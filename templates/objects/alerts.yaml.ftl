@@ -1,6 +1,6 @@
 <#-- A group of the PrometheusRule. Metrics that begin with kube_ are those of kube-state-metrics. -->
 <#assign space = release.names.namespace, full = release.names.full>
-<#assign members = 'namespace="' + space + '",pod=~"' + full + '-server-[0-9]+"'>
+<#assign members = 'namespace="' + space + '",pod=~"' + release.names.server + '-[0-9]+"'>
 <#assign of = "{" + members + "}", masters = "redis_instance_info{" + members + ',role="master"}'>
 <#assign recorded = '{namespace="' + space + '",fullname="' + full + '"}'>
 <#-- The members whose guard raises this error now, which it does every few seconds. Scrapes may be closer together than that. -->
@@ -21,7 +21,7 @@
             release: [=release.names.release]
           annotations:
             summary: [=summary]
-            description: [=fix + " See docs/runbook.md#" + section + " of redisha, with NS=" + release.names.namespace + " and NAME=" + release.names.full + "."]
+            description: [=fix + " See docs/runbook.md#" + section + " of redisha, with " + release.names.inRunbook + "."]
             <#if runbook != "">
             runbook_url: [=runbook + "#" + section]
             </#if>

@@ -1,4 +1,4 @@
-<#-- An address that one member keeps over restarts; it answers also before the member is ready. -->
+<#-- The name and, unless it is headless, the address that one member keeps over restarts. It answers also before the member is ready. -->
 <#import "lib.yaml.ftl" as lib>
 <#list release.indexes as index>
 ---
@@ -6,7 +6,12 @@ apiVersion: v1
 kind: Service
 <@lib.metadata name=release.names.announce[index] labels=release.labels.object annotations=lib.meshMemberPorts() + texts(values.serviceAnnotations)/>
 spec:
+  <#if values.announceServices.headless>
+  clusterIP: None
+  <#else>
   type: ClusterIP
+  </#if>
+  <@lib.memberFamilies/>
   publishNotReadyAddresses: true
   <@lib.memberPorts exporterPort="http-exporter"/>
     <#list lib.keptPorts() as port>

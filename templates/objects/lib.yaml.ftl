@@ -32,6 +32,16 @@ metadata:
       </#if>
 </#macro>
 
+<#-- The address families of the Services that lead to the Redis pods. -->
+<#macro memberFamilies>
+  <#if values.ipFamilyPolicy?has_content>
+  ipFamilyPolicy: [=values.ipFamilyPolicy]
+  </#if>
+  <#if values.ipFamilies?has_content>
+  ipFamilies: [=node(values.ipFamilies)]
+  </#if>
+</#macro>
+
 <#-- The ports of the Services that lead to the Redis pods. -->
 <#macro memberPorts exporterPort>
   ports:
@@ -272,9 +282,22 @@ metadata:
               </#list>
 </#macro>
 
+<#-- A probe as the user has written it. Behind a key that is a variable, the chart would write it in one line. -->
+<#macro copiedProbe kind probe>
+          <#if kind == "livenessProbe">
+          livenessProbe: [=node(probe)]
+          <#elseif kind == "readinessProbe">
+          readinessProbe: [=node(probe)]
+          <#else>
+          startupProbe: [=node(probe)]
+          </#if>
+</#macro>
+
 <#-- A probe that runs a script of the health ConfigMap. One that is unlimited has the highest threshold that Kubernetes takes. -->
 <#macro probe of kind script arguments=[] unlimited=false>
-          <#if of[kind].enabled>
+          <#if on(of[kind].override)>
+          <@copiedProbe kind=kind probe=of[kind].override/>
+          <#elseif of[kind].enabled>
           [=kind]:
             initialDelaySeconds: [=of[kind].initialDelaySeconds]
             periodSeconds: [=of[kind].periodSeconds]

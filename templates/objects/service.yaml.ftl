@@ -6,5 +6,6 @@ kind: Service
 spec:
   type: ClusterIP
   clusterIP: None
+  <@lib.memberFamilies/>
   <@lib.memberPorts exporterPort="http-exporter-port"/>
   selector: [=node(release.labels.redisSelector)]

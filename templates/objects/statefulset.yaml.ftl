@@ -1,6 +1,7 @@
 <#-- The members: pods with a Redis server, a Sentinel and the guard each. -->
 <#import "lib.yaml.ftl" as lib>
 <#import "start.ftl" as start>
+<#import "../checks/lib.ftl" as c>
 <#assign redis = release.redis, sentinel = release.sentinel, pods = release.pods, claim = values.persistentVolume>
 <#macro config>
             - name: config
@@ -8,7 +9,7 @@
               readOnly: true
 </#macro>
 <#macro data>
-            - name: data
+            - name: [=release.names.dataVolume]
               mountPath: /data
             <#if values.configInMemory>
             - name: conf
@@ -39,9 +40,10 @@
               mountPath: /run/redisha/state
             </#if>
 </#macro>
-<#-- Whether the values give a server another command, or a setting that may name a file. -->
+<#-- Whether the values give a server another command or probe, or a setting that may name a file. -->
 <#function isCustom given server>
-  <#return given.customCommand?has_content || given.customArgs?has_content || server.hasCustomConfig || server.configLines?join(" ")?contains("/")>
+  <#return given.customCommand?has_content || given.customArgs?has_content || on(given.livenessProbe.override) || on(given.readinessProbe.override)
+      || on(given.startupProbe.override) || server.hasCustomConfig || server.configLines?join(" ")?contains("/")>
 </#function>
 <#-- The Secret with the login for a source of a restore; empty if that needs none. -->
 <#function restoreSecret source>
@@ -55,6 +57,48 @@
             - [=node(item)]
             </#list>
 </#macro>
+<#macro guard>
+        - name: split-brain-fix
+          <@lib.image of=values.image/>
+          command: [sh]
+          args: [/readonly-config/fix-split-brain.sh]
+          env:
+            <@lib.podNamespace/>
+            <@lib.sentinelIds/>
+            <@lib.passwords/>
+            <#-- Kubernetes knows the limit also when a LimitRange has set it. -->
+            - name: SENTINEL_MILLICORES
+              valueFrom:
+                resourceFieldRef:
+                  containerName: sentinel
+                  resource: limits.cpu
+                  divisor: 1m
+            <#if values.redis.availabilityZone.enabled>
+            - name: POD_ZONE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['topology.kubernetes.io/zone']
+            </#if>
+          <#if values.splitBrainDetection.livenessProbe?has_content>
+          livenessProbe: [=node(values.splitBrainDetection.livenessProbe)]
+          </#if>
+          <#if on(values.redis.readinessProbe.override) && !c.hasOwnGuardProbe()>
+          <#-- The user's probe of Redis cannot tell whether the member is in sync, and a rollout has to wait for that. -->
+          readinessProbe: [=node((values.splitBrainDetection.readinessProbe!{}) + {"exec": {"command": ["test", "-e", "/data/conf/ready"]}})]
+          <#elseif values.splitBrainDetection.readinessProbe?has_content>
+          readinessProbe: [=node(values.splitBrainDetection.readinessProbe)]
+          </#if>
+          <#if values.splitBrainDetection.startupProbe?has_content>
+          startupProbe: [=node(values.splitBrainDetection.startupProbe)]
+          </#if>
+          resources: [=node(values.splitBrainDetection.resources!{})]
+          <@lib.securityContext of=pods custom=values.splitBrainDetection.livenessProbe?? || values.splitBrainDetection.readinessProbe??
+              || on(values.splitBrainDetection.startupProbe)/>
+          volumeMounts:
+            <@config/>
+            <@data/>
+            <@secrets/>
+</#macro>
 apiVersion: apps/v1
 kind: StatefulSet
 <#-- The pods do not get the version, so it restarts none. -->
@@ -67,8 +111,11 @@ spec:
   <#if (values.redis.minReadySeconds!0) != 0>
   minReadySeconds: [=values.redis.minReadySeconds]
   </#if>
-  <#if values.persistentVolumeClaimRetentionPolicy?has_content>
-  persistentVolumeClaimRetentionPolicy: [=node(values.persistentVolumeClaimRetentionPolicy)]
+  <#assign retention = values.persistentVolumeClaimRetentionPolicy!{}>
+  <#if claim.enabled && on(retention.enabled)>
+  persistentVolumeClaimRetentionPolicy:
+    whenDeleted: [=lib.or(retention.whenDeleted!"", "Retain")]
+    whenScaled: [=lib.or(retention.whenScaled!"", "Retain")]
   </#if>
   selector:
     matchLabels: [=node(release.labels.redisSelector)]
@@ -119,7 +166,7 @@ spec:
             runAsUser: 0
             runAsNonRoot: false
           volumeMounts:
-            - name: data
+            - name: [=release.names.dataVolume]
               mountPath: /data
         </#if>
         <#-- OpenShift chooses the user itself, and allows no container that runs as root. -->
@@ -143,7 +190,7 @@ spec:
             seccompProfile:
               type: RuntimeDefault
           volumeMounts:
-            - name: data
+            - name: [=release.names.dataVolume]
               mountPath: /data
         </#if>
         - name: config-init
@@ -186,7 +233,7 @@ spec:
           resources: [=node(values.init.resources!{})]
           <@lib.securityContext of=pods custom=customImage/>
           volumeMounts:
-            - name: data
+            - name: [=release.names.dataVolume]
               mountPath: /data
             <#if restoreSecret(source) != "" && values.passwordsAsFiles>
             <@lib.storeLoginMount name="redisha-restore-" + source/>
@@ -220,7 +267,7 @@ spec:
           </#if>
           <@lib.probe of=values.redis kind="livenessProbe" script="redis_liveness.sh"/>
           <@lib.probe of=values.redis kind="readinessProbe" script="redis_readiness.sh"/>
-          <#if values.redis.readinessProbe.enabled>
+          <#if values.redis.readinessProbe.enabled || on(values.redis.readinessProbe.override)>
           <#-- The script cannot count a try that times out, so it has half of them to spare. -->
           <#assign tries = (values.redis.startupProbe.failureThreshold / 2)?int>
           <@lib.probe of=values.redis kind="startupProbe" script="redis_readiness.sh" arguments=["startup", tries?c]/>
@@ -248,6 +295,11 @@ spec:
           <#if values.redis.lifecycle?has_content>
           lifecycle: [=node(values.redis.lifecycle)]
           </#if>
+        <#-- The kubelet starts no further container until a postStart hook has ended, and Redis waits for the guard. -->
+        <#assign guardIsFirst = on(valueAt(values, "sentinel.lifecycle.postStart"))>
+        <#if guardIsFirst>
+        <@guard/>
+        </#if>
         - name: sentinel
           <@lib.image of=values.image/>
           <#assign byScript = release.mendsSentinelConfig && !start.isForServer(values.sentinel)>
@@ -279,33 +331,9 @@ spec:
           <#if values.sentinel.lifecycle?has_content>
           lifecycle: [=node(values.sentinel.lifecycle)]
           </#if>
-        - name: split-brain-fix
-          <@lib.image of=values.image/>
-          command: [sh]
-          args: [/readonly-config/fix-split-brain.sh]
-          env:
-            <@lib.podNamespace/>
-            <@lib.sentinelIds/>
-            <@lib.passwords/>
-            <#-- Kubernetes knows the limit also when a LimitRange has set it. -->
-            - name: SENTINEL_MILLICORES
-              valueFrom:
-                resourceFieldRef:
-                  containerName: sentinel
-                  resource: limits.cpu
-                  divisor: 1m
-          <#if values.splitBrainDetection.livenessProbe?has_content>
-          livenessProbe: [=node(values.splitBrainDetection.livenessProbe)]
-          </#if>
-          <#if values.splitBrainDetection.readinessProbe?has_content>
-          readinessProbe: [=node(values.splitBrainDetection.readinessProbe)]
-          </#if>
-          resources: [=node(values.splitBrainDetection.resources!{})]
-          <@lib.securityContext of=pods custom=values.splitBrainDetection.livenessProbe?? || values.splitBrainDetection.readinessProbe??/>
-          volumeMounts:
-            <@config/>
-            <@data/>
-            <@secrets/>
+        <#if !guardIsFirst>
+        <@guard/>
+        </#if>
         <#if release.hasExporter>
         <#assign exporter = release.exporter>
         - name: redis-exporter
@@ -428,7 +456,7 @@ spec:
         - [=node(volume)]
         </#list>
         <#if !claim.enabled>
-        - name: data
+        - name: [=release.names.dataVolume]
           <#if release.hostPath??>
           hostPath:
             path: [=release.hostPath.path]
@@ -441,7 +469,7 @@ spec:
     - apiVersion: v1
       kind: PersistentVolumeClaim
       metadata:
-        name: data
+        name: [=release.names.dataVolume]
         <#if claim.annotations?has_content>
         annotations: [=node(texts(claim.annotations))]
         </#if>

@@ -73,9 +73,9 @@
 <@blocked cause="no-proxy" expr=onEvery(masters, unchecked + " or " + unheard) + " unless on () " + someProxyRoutes/>
 
   <#-- A proxy that is full, or whose certificate has expired, stays in the Service. So one is enough to turn clients away. -->
-  <#if values.haproxy.maxconn??>
+  <#if release.haproxy.maxClients != 0>
     <#assign clients = "max by (pod, proxy) (haproxy_frontend_current_sessions{" + proxies + ',proxy=~"ft_redis_(master|slave)"})'>
-<@blocked cause="maxconn" expr="(sum by (pod) (" + clients + ") + 1) * 100 / 99 >= " + values.haproxy.maxconn?c/>
+<@blocked cause="maxconn" expr="(sum by (pod) (" + clients + ") + 1) * 100 / 99 >= " + release.haproxy.maxClients?c/>
   </#if>
   <#if release.haproxy.hasTls>
 <@blocked cause="certificate" expr="haproxy_server_check_code{" + proxies + ',proxy="own_certificate"} == 503'/>

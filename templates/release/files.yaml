@@ -14,6 +14,7 @@ main:
   - scripts/adopted/init.sh
   - scripts/adopted/fix-split-brain.sh
   - scripts/adopted/trigger-failover-if-master.sh
+  - scripts/adopted/redis-start.sh
   - scripts/adopted/adopted_member.sh
   - scripts/adopted/haproxy_init.sh
 
@@ -33,6 +34,7 @@ health:
   - scripts/hooks/sentinel_prestop.sh
   - scripts/hooks/sentinel_start.sh
   - scripts/adopted/adopted_hand_over.sh
+  - scripts/adopted/adopted_restart.sh
 
 # The scripts of each purpose have a ConfigMap of their own, which is the same for every release. They are applied in this order.
 scripts:

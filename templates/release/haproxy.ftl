@@ -15,7 +15,17 @@
     <#assign clientCa = release.tls.ca>
   </#if>
 
+  <#-- A maxconn of the user's global section limits the whole process, and Lua needs some of those connections. -->
+  <#assign globalConfig = "">
+  <#if customConfig == "">
+    <#assign globalConfig = evaluatedText("haproxy.globalConfig")>
+  </#if>
+  <#assign ofProcess = [number(directive(globalConfig?replace("#.*", "", "r"), "maxconn")), 2147483647]?min, forLua = 8 * release.replicas>
+
   <@derive haproxy = {
+      "globalConfig": globalConfig,
+      "maxClients": (ofProcess gt 0)?then([ofProcess - forLua, 1]?max, number(given.maxconn)),
+      "maxconn": (ofProcess gt 0 || !given.maxconn??)?then(ofProcess, [number(given.maxconn) + forLua, 2147483647]?min),
       "port": port,
       "healthPort": 8888,
       "hasReadOnly": hasReadOnly,

@@ -29,7 +29,9 @@
       "maxSkew": [1, number(spread.maxSkew)]?max,
       "topologyKey": r.or(spread.topologyKey, "topology.kubernetes.io/zone"),
       "whenUnsatisfiable": r.or(spread.whenUnsatisfiable, "ScheduleAnyway"),
-      "labelSelector": {"matchLabels": selector}}], [])>
+      "labelSelector": {"matchLabels": selector}}
+      + on(spread.matchLabelKeys)?then({"matchLabelKeys": spread.matchLabelKeys![]}, {})
+      + on(spread.nodeTaintsPolicy)?then({"nodeTaintsPolicy": text(spread.nodeTaintsPolicy)}, {})], [])>
 </#function>
 
 <#-- The members. -->

@@ -2,6 +2,7 @@
      the facts of the record check.Found, and apply what this writes, unless the user has written the key.
      A kept value is a comma and a JSON list with key, value and note. -->
 <#import "../release/lib.ftl" as r>
+<#import "../checks/lib.ftl" as c>
 
 <#macro keepWithNote key value note>
 , [=node([key, value, found.byHelm?then("KEPT: ", "redisha: ") + note])]
@@ -9,13 +10,22 @@
 
 <#macro keep key value reason of="">
   <@keepWithNote key, value, found.byHelm?then(
-      key + " is " + value?c + ", as in the installed release, because ",
-      "keeping " + key + "=" + value?c + of + ", since ") + reason + ". Add it to your values."/>
+      key + " is " + text(value) + ", as in the installed release, because ",
+      "keeping " + key + "=" + text(value) + of + ", since ") + reason + ". Add it to your values."/>
+</#macro>
+
+<#-- No default lowers a version. An older Redis may not read the data, and an older HAProxy may not read the user's configuration. -->
+<#macro keepImage key container wanted program>
+  <#assign installed = text(found.images[container]!"")?split("/")?last, name = text(wanted.repository)?split("/")?last + ":">
+  <#assign tag = installed?remove_beginning(name)>
+  <#if installed?starts_with(name) && c.rankOf(text(wanted.tag)) gt 0 && c.rankOf(tag) gt c.rankOf(text(wanted.tag))>
+    <@keep key, tag, "the default " + text(wanted.tag) + " is an older " + program/>
+  </#if>
 </#macro>
 
 <#assign ofMembers = " of StatefulSet " + found.name>
 
-<#-- Helm asks for "logins" and "ids" before it has derived more than the first names. -->
+<#-- Helm asks for all stages but "proxy" and "rollout" before it has derived more than the first names. -->
 <#if keepStage == "logins" && found.byAnotherChart>
   <#assign hasPassword = found.variables?seq_contains("AUTH") || found.variables?seq_contains("AUTH_FILE")>
 
@@ -39,6 +49,17 @@
   <#assign otherKind = !on(values.sentinel.namespacedIds)>
   <#if found.textWithIds?contains(r.sentinelId(0, otherKind))>
     <@keep "sentinel.namespacedIds", otherKind, "the Sentinels know each other by their ids", ofMembers/>
+  </#if>
+
+<#elseif keepStage == "image">
+  <@keepImage "image.tag", "redis", values.image, "server"/>
+
+<#elseif keepStage == "proxyImage" && on(values.haproxy.enabled)>
+  <@keepImage "haproxy.image.tag", "haproxy", values.haproxy.image, "HAProxy"/>
+
+<#elseif keepStage == "headless">
+  <#if text(found.announce.clusterIP) == "None" && !on(values.announceServices.headless)>
+    <@keep "announceServices.headless", true, "Kubernetes cannot give a headless Service an address"/>
   </#if>
 
 <#elseif keepStage == "proxy" && release.hasHaproxy && !found.hasProxies>

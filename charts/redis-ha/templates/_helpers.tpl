@@ -5,9 +5,10 @@
     {{- include "redis-ha-2.1.0.values" . }}
     {{- include "redis-ha-2.1.0.check.input" . }}
     {{- $_ := set . "kept" dict }}
-    {{- if .Release.IsUpgrade }}
-      {{- $name := print (include "redis-ha.fullname" .) "-server" }}
-      {{- $_ := set . "installed" (lookup "apps/v1" "StatefulSet" .Release.Namespace $name) }}
+    {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "redis-ha.statefulSetName" .) }}
+      {{- if or $.Release.IsUpgrade (ne (dig "metadata" "labels" "heritage" "" .) "redisha") }}
+        {{- $_ := set $ "installed" . }}
+      {{- end }}
     {{- end }}
     {{- if .installed }}
       {{- include "redis-ha-2.1.0.installed.keep" . }}
@@ -21,7 +22,7 @@
     {{- include "redis-ha-2.1.0.check" (list . "release" "halves" "rules") }}
     {{- include "redis-ha-2.1.0.conflicts" . }}
     {{- include "redis-ha-2.1.0.files" . }}
-    {{- if .Release.IsUpgrade }}
+    {{- if or .Release.IsUpgrade .installed }}
       {{- include "redis-ha-2.1.0.update" . }}
     {{- end }}
     {{- if contains "/charts/" .Template.BasePath }}

@@ -8,10 +8,17 @@
   {{- end }}
   {{- $proxies := dict }}
   {{- if .Values.haproxy.enabled }}
-    {{- with lookup "apps/v1" "Deployment" .Release.Namespace (print (include "redis-ha.fullname" .) "-haproxy") }}
+    {{- $name := print (include "redis-ha.fullname" .) "-haproxy" }}
+    {{- if eq (toString .Values.haproxy.kind) "DaemonSet" }}
+      {{- $proxies = lookup "apps/v1" "DaemonSet" .Release.Namespace $name }}
+    {{- end }}
+    {{- with lookup "apps/v1" "Deployment" .Release.Namespace $name }}
       {{- $proxies = . }}
       {{- $_ := set $fixed "haproxy.componentInSelector" (hasKey (dig "spec" "selector" "matchLabels" dict .) "component") }}
     {{- end }}
+  {{- end }}
+  {{- if eq (get $fixed "dataVolumeOverride") (include "redis-ha.dataVolumeName" .) }}
+    {{- $_ := unset $fixed "dataVolumeOverride" }}
   {{- end }}
   {{- range $path, $value := $fixed }}
     {{- $now := include "redis-ha-2.1.0.valueAt" (list $.Values $path) | fromJsonArray | first }}
@@ -26,7 +33,7 @@
     {{- $_ := set .Values "allowHalfProtection" true }}
   {{- end }}
   {{- include "redis-ha-2.1.0.derive.start" . }}
-  {{- include "redis-ha-2.1.0.installed.decide" (list . "logins" "ids") }}
+  {{- include "redis-ha-2.1.0.installed.decide" (list . "logins" "ids" "image" "proxyImage" "headless") }}
   {{- if hasKey .kept "auth" }}
     {{- $_ := set .own "auth" false }}
     {{- $_ = set .input.redis.login "required" false }}
@@ -50,6 +57,15 @@
       {{- $variables = append $variables .name }}
     {{- end }}
   {{- end }}
+  {{- $images := dict }}
+  {{- range $pod.containers }}
+    {{- $_ := set $images .name .image }}
+  {{- end }}
+  {{- range dig "spec" "template" "spec" "containers" list (last .) }}
+    {{- if eq .name "haproxy" }}
+      {{- $_ := set $images .name .image }}
+    {{- end }}
+  {{- end }}
   {{- $apartBy := list }}
   {{- range dig "spec" "template" "spec" "affinity" "podAntiAffinity" "requiredDuringSchedulingIgnoredDuringExecution" list (last .) }}
     {{- $apartBy = append $apartBy .topologyKey }}
@@ -62,7 +78,13 @@
         "variables" $variables
         "textWithIds" (toJson $pod.initContainers)
         "hasProxies" (not (empty $service))
-        "proxiesApartBy" $apartBy) }}
+        "proxiesApartBy" $apartBy
+        "images" $images
+        "announce" (include "redis-ha-2.1.0.installed.announce" $top | fromJson)) }}
+{{- end }}
+
+{{- define "redis-ha-2.1.0.installed.announce" }}
+  {{- lookup "v1" "Service" .Release.Namespace (print (include "redis-ha.fullname" .) "-announce-0") | dig "spec" dict | toJson }}
 {{- end }}
 
 {{- define "redis-ha-2.1.0.installed.decide" }}
@@ -100,9 +122,16 @@
 
 {{- define "redis-ha-2.1.0.installed.values" }}
   {{- $values := dict "podManagementPolicy" (.spec.podManagementPolicy | default "OrderedReady") "persistentVolume.enabled" false }}
+  {{- $name := dig "metadata" "name" "" (first (.spec.volumeClaimTemplates | default list) | default dict) }}
+  {{- range dig "spec" "template" "spec" "containers" list . }}
+    {{- range eq .name "redis" | ternary .volumeMounts list }}
+      {{- $name = eq .mountPath "/data" | ternary .name $name }}
+    {{- end }}
+  {{- end }}
   {{- range .spec.volumeClaimTemplates }}
-    {{- if eq .metadata.name "data" }}
-      {{- $_ := set $values "persistentVolume.enabled" true }}
+    {{- if eq .metadata.name $name }}
+      {{- $_ := set $values "dataVolumeOverride" $name }}
+      {{- $_ = set $values "persistentVolume.enabled" true }}
       {{- $_ = set $values "persistentVolume.size" .spec.resources.requests.storage }}
       {{- $_ = set $values "persistentVolume.accessModes" .spec.accessModes }}
       {{- $_ = set $values "persistentVolume.storageClass" (eq (toJson .spec.storageClassName) `""` | ternary "-" .spec.storageClassName) }}

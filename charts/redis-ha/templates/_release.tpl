@@ -9,6 +9,7 @@
 {{- define "redis-ha-2.1.0.derive.start" }}
   {{- $_ := set . "derived" (dict
         "madeBy" "2.1.0"
+        "checkedChart" "4.53.0"
         "runbookUrl" (empty .Chart.Home | ternary "" (print .Chart.Home "/blob/HEAD/docs/runbook.md"))
         "kubeMinor" (include "redis-ha-2.1.0.kubeMinor" . | atoi)
         "names" (dict
@@ -16,6 +17,8 @@
           "namespace" .Release.Namespace
           "app" (include "redis-ha.name" .)
           "full" (include "redis-ha.fullname" .)
+          "server" (include "redis-ha.statefulSetName" .)
+          "dataVolume" (include "redis-ha.dataVolumeName" .)
           "serviceAccount" (include "redis-ha.serviceAccountName" .))) }}
   {{- $_ = set . "chartContext" (pick . "Values" "Release" "Capabilities" "Template" "Files" "Chart" "own" "kept" "derived") }}
 {{- end }}

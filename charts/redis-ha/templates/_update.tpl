@@ -3,7 +3,7 @@
 
 {{- define "redis-ha-2.1.0.update" }}
   {{- $_ := set . "change" (dict "byHelm" true "replaced" "" "installed" .installed "files" dict "variables" list "fields" dict "pods" list
-        "newPolicies" list "service" dict "written" list "wasOpen" true) }}
+        "newPolicies" list "service" dict "announce" (include "redis-ha-2.1.0.installed.announce" . | fromJson) "written" list "wasOpen" true) }}
   {{- range list "auth" "redis.config.maxmemory-policy" }}
     {{- if ne (include "redis-ha-2.1.0.valueAt" (list $.own .)) "[null]" }}
       {{- $_ := set $.change "written" (append $.change.written .) }}
@@ -36,7 +36,10 @@
 {{- end }}
 
 {{- define "redis-ha-2.1.0.update.replaced" }}
-  {{- if not (contains "/charts/" .Template.BasePath) }}
+  {{- $earlier := dig "selector" "statefulset.kubernetes.io/pod-name" "" .change.announce | trimSuffix "-0" }}
+  {{- if and $earlier (ne $earlier .derived.names.server) }}
+    {{- $_ := set .change "replaced" $earlier }}
+  {{- else if not (contains "/charts/" .Template.BasePath) }}
     {{- $extra := list }}
     {{- range .derived.extraObjects }}
       {{- $extra = print .kind "/" .metadata.name | append $extra }}

@@ -16,5 +16,6 @@ kind: Service
 spec:
   type: ClusterIP
   clusterIP: None
+  {{- include "redis-ha-2.1.0.lib.memberFamilies" . }}
   {{- include "redis-ha-2.1.0.lib.memberPorts" (dict "exporterPort" "http-exporter-port" "derived" .derived "Values" .Values) }}
   selector: {{- include "redis-ha-2.1.0.yaml" .derived.labels.redisSelector | nindent 4 }}

@@ -23,8 +23,11 @@ spec:
   {{- if ne (.Values.redis.minReadySeconds | default 0) 0 }}
   minReadySeconds: {{ .Values.redis.minReadySeconds }}
   {{- end }}
-  {{- if .Values.persistentVolumeClaimRetentionPolicy }}
-  persistentVolumeClaimRetentionPolicy: {{- include "redis-ha-2.1.0.yaml" .Values.persistentVolumeClaimRetentionPolicy | nindent 4 }}
+  {{- $retention := .Values.persistentVolumeClaimRetentionPolicy | default dict }}
+  {{- if and $claim.enabled $retention.enabled }}
+  persistentVolumeClaimRetentionPolicy:
+    whenDeleted: {{ $retention.whenDeleted | default "Retain" | quote }}
+    whenScaled: {{ $retention.whenScaled | default "Retain" | quote }}
   {{- end }}
   selector:
     matchLabels: {{- include "redis-ha-2.1.0.yaml" .derived.labels.redisSelector | nindent 6 }}
@@ -88,7 +91,7 @@ spec:
             runAsUser: 0
             runAsNonRoot: false
           volumeMounts:
-            - name: data
+            - name: {{ .derived.names.dataVolume | quote }}
               mountPath: /data
         {{- end }}
         {{- if and
@@ -114,7 +117,7 @@ spec:
             seccompProfile:
               type: RuntimeDefault
           volumeMounts:
-            - name: data
+            - name: {{ .derived.names.dataVolume | quote }}
               mountPath: /data
         {{- end }}
         - name: config-init
@@ -173,7 +176,7 @@ spec:
           resources: {{- include "redis-ha-2.1.0.yaml" ($.Values.init.resources | default dict) | nindent 12 }}
           {{- include "redis-ha-2.1.0.lib.securityContext" (dict "of" $pods "custom" $customImage "Values" $.Values) }}
           volumeMounts:
-            - name: data
+            - name: {{ $.derived.names.dataVolume | quote }}
               mountPath: /data
             {{- if and
                 (ne (include "redis-ha-2.1.0.statefulset.restoreSecret" (dict "source" $source "Values" $.Values "derived" $.derived)) "")
@@ -223,7 +226,7 @@ spec:
               "script" "redis_readiness.sh"
               "arguments" list
               "unlimited" false) }}
-          {{- if .Values.redis.readinessProbe.enabled }}
+          {{- if or .Values.redis.readinessProbe.enabled .Values.redis.readinessProbe.override }}
           {{- $tries := div .Values.redis.startupProbe.failureThreshold 2 }}
           {{- include "redis-ha-2.1.0.lib.probe" (dict
               "of" .Values.redis
@@ -266,6 +269,10 @@ spec:
           {{- if .Values.redis.lifecycle }}
           lifecycle: {{- include "redis-ha-2.1.0.yaml" .Values.redis.lifecycle | nindent 12 }}
           {{- end }}
+        {{- $guardIsFirst := not (empty (include "redis-ha-2.1.0.valueAt" (list .Values "sentinel.lifecycle.postStart") | fromJsonArray | first)) }}
+        {{- if $guardIsFirst }}
+        {{- include "redis-ha-2.1.0.statefulset.guard" (dict "Values" .Values "derived" .derived "pods" $pods) }}
+        {{- end }}
         - name: sentinel
           {{- include "redis-ha-2.1.0.lib.image.in.statefulset" (dict "of" .Values.image "Values" .Values) }}
           {{- $byScript := and .derived.mendsSentinelConfig (not (include "redis-ha-2.1.0.start.isForServer" (dict "given" .Values.sentinel) | eq "true")) }}
@@ -322,37 +329,9 @@ spec:
           {{- if .Values.sentinel.lifecycle }}
           lifecycle: {{- include "redis-ha-2.1.0.yaml" .Values.sentinel.lifecycle | nindent 12 }}
           {{- end }}
-        - name: split-brain-fix
-          {{- include "redis-ha-2.1.0.lib.image.in.statefulset" (dict "of" .Values.image "Values" .Values) }}
-          command: [sh]
-          args: [/readonly-config/fix-split-brain.sh]
-          env:
-            {{- include "redis-ha-2.1.0.lib.podNamespace" . }}
-            {{- include "redis-ha-2.1.0.lib.sentinelIds" . }}
-            {{- include "redis-ha-2.1.0.lib.passwords" . }}
-            - name: SENTINEL_MILLICORES
-              valueFrom:
-                resourceFieldRef:
-                  containerName: sentinel
-                  resource: limits.cpu
-                  divisor: 1m
-          {{- if .Values.splitBrainDetection.livenessProbe }}
-          livenessProbe: {{- include "redis-ha-2.1.0.yaml" .Values.splitBrainDetection.livenessProbe | nindent 12 }}
-          {{- end }}
-          {{- if .Values.splitBrainDetection.readinessProbe }}
-          readinessProbe: {{- include "redis-ha-2.1.0.yaml" .Values.splitBrainDetection.readinessProbe | nindent 12 }}
-          {{- end }}
-          resources: {{- include "redis-ha-2.1.0.yaml" (.Values.splitBrainDetection.resources | default dict) | nindent 12 }}
-          {{- include "redis-ha-2.1.0.lib.securityContext" (dict
-              "of" $pods
-              "custom" (or
-                (not (kindIs "invalid" .Values.splitBrainDetection.livenessProbe))
-                (not (kindIs "invalid" .Values.splitBrainDetection.readinessProbe)))
-              "Values" .Values) }}
-          volumeMounts:
-            {{- include "redis-ha-2.1.0.statefulset.config" . }}
-            {{- include "redis-ha-2.1.0.statefulset.data" . }}
-            {{- include "redis-ha-2.1.0.statefulset.secrets" . }}
+        {{- if not $guardIsFirst }}
+        {{- include "redis-ha-2.1.0.statefulset.guard" (dict "Values" .Values "derived" .derived "pods" $pods) }}
+        {{- end }}
         {{- if .derived.hasExporter }}
         {{- $exporter := .derived.exporter }}
         - name: redis-exporter
@@ -476,7 +455,7 @@ spec:
         - {{- include "redis-ha-2.1.0.yaml" $volume | nindent 10 }}
         {{- end }}
         {{- if not $claim.enabled }}
-        - name: data
+        - name: {{ .derived.names.dataVolume | quote }}
           {{- if not (kindIs "invalid" .derived.hostPath) }}
           hostPath:
             path: {{ .derived.hostPath.path | quote }}
@@ -489,7 +468,7 @@ spec:
     - apiVersion: v1
       kind: PersistentVolumeClaim
       metadata:
-        name: data
+        name: {{ .derived.names.dataVolume | quote }}
         {{- if $claim.annotations }}
         annotations: {{- include "redis-ha-2.1.0.yaml" ($claim.annotations | default dict) | nindent 10 }}
         {{- end }}

@@ -123,6 +123,7 @@ final class ChartTemplates {
         return Translator.heading(path, comments.lookingAt() ? comments.group(1) : "")
                 + comments.replaceAll("")
                         .replace("@VERSION@", Release.CHART_VERSION)
+                        .replace("@CHECKED_CHART@", Release.CHECKED_CHART)
                         .replace("@MADE_BY@", Project.VERSION);
     }
 }

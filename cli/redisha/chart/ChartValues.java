@@ -61,6 +61,9 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
     /** An upgrade keeps these as they are installed, unless the user has written them: {@code _installed.tpl}. */
     private static final Set<String> KEPT = Set.of(
             "podManagementPolicy",
+            "dataVolumeOverride",
+            "announceServices.headless",
+            "haproxy.image.tag",
             "persistentVolume.accessModes",
             "sentinel.namespacedIds",
             "sentinel.openToChanges",

@@ -15,6 +15,7 @@ import java.util.Map;
  * @param pods for each member {@code ready}, {@code unready} or {@code missing}
  * @param newPolicies the names of the NetworkPolicies of members and proxies that are not among the installed objects
  * @param service the spec of the installed Service of HAProxy, or an empty map
+ * @param announce the same of the first announce Service
  * @param written the keys that the user has written, at least those that {@code update.ftl} asks for
  * @param wasOpen whether the members may still be in the overlap of their first password, which only Helm can find out
  */
@@ -30,5 +31,6 @@ public record Change(
         List<String> pods,
         List<String> newPolicies,
         Map<?, ?> service,
+        Map<?, ?> announce,
         List<String> written,
         boolean wasOpen) {}

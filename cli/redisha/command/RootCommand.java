@@ -48,7 +48,7 @@ final class RootCommand extends Command {
                 "redisha " + (built == null ? "dev" : built),
                 "Java ${sys:java.runtime.version}",
                 "Kubernetes schemas 1." + KubernetesSchemas.OLDEST_MINOR + " to 1." + KubernetesSchemas.NEWEST_MINOR,
-                "values of the redis-ha chart " + Release.CHART_VERSION
+                "values of the redis-ha chart " + Release.CHECKED_CHART
             };
         }
     }

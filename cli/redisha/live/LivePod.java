@@ -57,6 +57,15 @@ public record LivePod(Manifest manifest, PodSpec spec) {
         return manifest.at("status", "podIP").textOrEmpty();
     }
 
+    /** With IPv4 and IPv6, a pod has two. */
+    public List<String> addresses() {
+        return Stream.concat(
+                        manifest.at("status", "podIP").text().stream(),
+                        manifest.at("status", "podIPs").items().stream()
+                                .map(each -> each.at("ip").textOrEmpty()))
+                .toList();
+    }
+
     public Map<String, String> labels() {
         return manifest.at("metadata", "labels").texts();
     }
@@ -208,12 +217,15 @@ public record LivePod(Manifest manifest, PodSpec spec) {
                 .map(port -> (int) port.number().orElse(0));
     }
 
-    /** Where Redis has its data: the mount of the volume {@code data} or {@code redis-data}. */
+    /** Where Redis has its data: the mount at {@code /data}, or else that of a volume such as {@code redis-data}. */
     public Field dataMount() {
         Field mounts = container(Program.REDIS).orElseThrow().at("volumeMounts");
         return mounts.items().stream()
-                .filter(mount -> mount.at("name").textOrEmpty().endsWith("data"))
+                .filter(mount -> mount.at("mountPath").textOrEmpty().equals("/data"))
                 .findFirst()
+                .or(() -> mounts.items().stream()
+                        .filter(mount -> mount.at("name").textOrEmpty().endsWith("data"))
+                        .findFirst())
                 .orElse(mounts.at("data"));
     }
 

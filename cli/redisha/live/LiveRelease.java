@@ -1,12 +1,14 @@
 package redisha.live;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import redisha.cluster.NamespaceClient;
 import redisha.cluster.NamespaceClient.Kind;
 import redisha.cluster.Permissions;
@@ -186,18 +188,35 @@ public record LiveRelease(
                 .findFirst();
     }
 
+    /** Those of both families, IPv6 first. A headless Service has none. */
+    public static List<String> addressesOf(Manifest service) {
+        return Stream.concat(
+                        service.at("spec", "clusterIP").text().stream(),
+                        service.at("spec", "clusterIPs").words().stream())
+                .filter(address -> !address.isEmpty() && !address.equals("None"))
+                .distinct()
+                .sorted(Comparator.comparing(address -> !address.contains(":")))
+                .toList();
+    }
+
+    /** By which the other members know a pod. */
+    public String announcedAddress(LivePod pod) {
+        return announceService(pod.name())
+                .flatMap(service -> addressesOf(service).stream().findFirst())
+                .orElse(pod.address());
+    }
+
     /** Whether an address or a host name is that of a pod, or of its announce Service. */
     public boolean isAt(LivePod pod, String address) {
         String host = address + ".";
         boolean isElsewhere = host.contains(".svc.") && !host.contains("." + namespace + ".svc.");
         return !address.isEmpty()
                 && !isElsewhere
-                && (address.equals(pod.address())
+                && (pod.addresses().contains(address)
                         || host.startsWith(pod.name() + ".")
                         || announceService(pod.name())
-                                .filter(service -> address.equals(
-                                                service.at("spec", "clusterIP").textOrEmpty())
-                                        || host.startsWith(service.name() + "."))
+                                .filter(service ->
+                                        addressesOf(service).contains(address) || host.startsWith(service.name() + "."))
                                 .isPresent());
     }
 

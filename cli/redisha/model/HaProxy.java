@@ -15,6 +15,9 @@ import java.util.List;
  * @param mountsCertificate whether the certificate for clients is mounted as a file of its own
  * @param clientCa the file of the CA from which clients need a certificate, else empty
  * @param customConfig a whole haproxy.cfg that replaces the generated one, else empty
+ * @param globalConfig a further section {@code global}, else empty
+ * @param maxconn the most connections of the process, 0 for no limit
+ * @param maxClients how many of those are for clients
  * @param networkPolicy null for none
  */
 public record HaProxy(
@@ -35,6 +38,9 @@ public record HaProxy(
         String clientCa,
         boolean hasCustomConfig,
         String customConfig,
+        String globalConfig,
+        int maxconn,
+        int maxClients,
         Pods pods,
         boolean hasNetworkPolicy,
         NetworkPolicy networkPolicy) {

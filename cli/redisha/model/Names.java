@@ -11,9 +11,11 @@ import java.util.List;
  * @param full the stem of every object name; also the name of the headless Service
  * @param serviceAccount the account of the Redis pods
  * @param server the StatefulSet
+ * @param dataVolume the volume with the data, which may be a claim template
  * @param member the pod of each member
  * @param announce the announce Service of each member
  * @param announceHost the DNS name of each of those, as pods of any namespace can resolve it
+ * @param inRunbook the variables that the commands of the runbook need, as words of a sentence
  */
 public record Names(
         String release,
@@ -25,9 +27,11 @@ public record Names(
         String haproxyApp,
         String haproxy,
         String server,
+        String dataVolume,
         List<String> member,
         List<String> announce,
         List<String> announceHost,
+        String inRunbook,
         String configMap,
         String healthConfigMap,
         String exporterScriptConfigMap,

@@ -10,6 +10,7 @@ import java.util.Map;
  * @param values the merged values as plain maps, lists and single values
  * @param derived all other members as plain maps, in which templates find them more quickly than in records
  * @param madeBy the version of redisha
+ * @param checkedChart {@link #CHECKED_CHART}
  * @param runbookUrl the address of docs/runbook.md on the web; empty if redisha was built from a clone
  * @param kubeMinor the minor version of the cluster, 0 when it is only assumed
  * @param replicas the number of members, each one Redis server and one Sentinel
@@ -40,6 +41,7 @@ public record Release(
         Map<String, Object> values,
         Map<String, Object> derived,
         String madeBy,
+        String checkedChart,
         String runbookUrl,
         int kubeMinor,
         List<Object> extraObjects,
@@ -87,6 +89,9 @@ public record Release(
     public static final String CHART_NAME = "redis-ha";
 
     public static final String CHART_VERSION = "4.39.0";
+
+    /** The newest version of that chart that {@code .ci/upstream} has passed. A release of a later one is not adopted. */
+    public static final String CHECKED_CHART = "4.53.0";
 
     /** Never shows values, since passwords are among them. */
     @Override

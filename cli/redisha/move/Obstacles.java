@@ -164,10 +164,15 @@ final class Obstacles {
 
     /** Members with data of their own do not copy: they would start as a master, and block the old server. */
     private void volumes() {
-        if (now.state() == MoveState.NEW) {
+        if (now.state() != MoveState.NEW) {
+            return;
+        }
+        for (Field template :
+                rendering.members().at("spec", "volumeClaimTemplates").items()) {
+            String claims = template.at("metadata", "name").textOrEmpty() + "-"
+                    + rendering.members().name() + "-";
             now.client.list(Kind.VOLUME_CLAIM).stream()
-                    .filter(claim -> claim.name()
-                            .matches("data-" + Pattern.quote(rendering.members().name()) + "-\\d+"))
+                    .filter(claim -> claim.name().matches(Pattern.quote(claims) + "\\d+"))
                     .filter(claim -> claim.at("status", "phase").textOrEmpty().equals("Bound") && !now.force)
                     .forEach(claim -> add(
                             "PersistentVolumeClaim/" + claim.name(),

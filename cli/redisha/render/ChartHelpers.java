@@ -30,6 +30,8 @@ final class ChartHelpers {
         names.put("namespace", target.namespace());
         names.put("app", cut(name));
         names.put("full", full);
+        names.put("server", withoutLastDash(full + "-" + values.text("statefulSetSuffix")));
+        names.put("dataVolume", withoutLastDash(text(values, "dataVolumeOverride", "data")));
         names.put(
                 "serviceAccount",
                 text(values, "serviceAccount.name", values.flag("serviceAccount.create") ? full : "default"));
@@ -54,6 +56,8 @@ final class ChartHelpers {
         templates.put("redis-ha.name", (String) names.get("app"));
         templates.put("redis-ha.fullname", (String) names.get("full"));
         templates.put("redis-ha.serviceAccountName", (String) names.get("serviceAccount"));
+        templates.put("redis-ha.statefulSetName", (String) names.get("server"));
+        templates.put("redis-ha.dataVolumeName", (String) names.get("dataVolume"));
         templates.put("chartref", CHART_NAME + "-" + CHART_VERSION);
         templates.put(
                 "labels.standard",
@@ -81,7 +85,10 @@ final class ChartHelpers {
     }
 
     private static String cut(String name) {
-        String cut = name.length() > LONGEST_NAME ? name.substring(0, LONGEST_NAME) : name;
-        return cut.endsWith("-") ? cut.substring(0, cut.length() - 1) : cut;
+        return withoutLastDash(name.length() > LONGEST_NAME ? name.substring(0, LONGEST_NAME) : name);
+    }
+
+    private static String withoutLastDash(String name) {
+        return name.endsWith("-") ? name.substring(0, name.length() - 1) : name;
     }
 }

@@ -24,6 +24,7 @@ public final class Derivation {
         Map<String, Object> derived = new LinkedHashMap<>();
         derived.put("names", ChartHelpers.names(target, values));
         derived.put("madeBy", Project.VERSION);
+        derived.put("checkedChart", Release.CHECKED_CHART);
         derived.put(
                 "runbookUrl",
                 Project.address()

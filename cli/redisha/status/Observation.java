@@ -189,10 +189,7 @@ public record Observation(
 
     /** By which the others know a member. */
     String address(LivePod pod) {
-        return release.announceService(pod.name())
-                .map(service -> service.at("spec", "clusterIP").textOrEmpty())
-                .filter(address -> !address.isEmpty())
-                .orElse(pod.address());
+        return release.announcedAddress(pod);
     }
 
     /** The address that most Sentinels name as master; empty when none answers. */

@@ -2,7 +2,7 @@ package redisha.status;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import redisha.live.LivePod;
 import redisha.live.LiveRelease;
 import redisha.manifest.Manifest;
 
@@ -30,19 +30,11 @@ public record Owner(String kind, String namespace, String name, String pod) {
     private static boolean has(Manifest object, String address) {
         if (object.kind().equals("Pod")) {
             // A pod that has ended keeps its address in its status.
-            return addresses(object).anyMatch(address::equals)
+            return LivePod.of(object).addresses().contains(address)
                     && !object.at("status", "phase").textOrEmpty().matches("Succeeded|Failed");
         }
-        return address.equals(object.at("spec", "clusterIP").textOrEmpty())
+        return LiveRelease.addressesOf(object).contains(address)
                 || (address + ".").startsWith(object.name() + "." + object.namespaceOr("") + ".svc.");
-    }
-
-    /** With IPv4 and IPv6, a pod has two. */
-    static Stream<String> addresses(Manifest pod) {
-        return Stream.concat(
-                pod.at("status", "podIP").text().stream(),
-                pod.at("status", "podIPs").items().stream()
-                        .map(each -> each.at("ip").textOrEmpty()));
     }
 
     /** Whether it is a member of a release or leads to one, which need not exist at this moment. */

@@ -176,7 +176,7 @@ final class QuorumStates {
             return;
         }
         Set<String> services = release.services().stream()
-                .map(service -> service.at("spec", "clusterIP").textOrEmpty())
+                .flatMap(service -> LiveRelease.addressesOf(service).stream())
                 .collect(Collectors.toSet());
         // Not all Sentinels notice it at once, but all that list it have to forget it.
         Set<String> gone = seen.sentinels().stream()

@@ -85,6 +85,7 @@ final class ServiceStates {
         model.getSpec().getPorts().forEach(port -> port.setNodePort(null));
         // Helm recognises its objects by annotations.
         model.getMetadata().getAnnotations().keySet().removeIf(name -> !name.startsWith("meta.helm.sh/"));
+        boolean isHeadless = "None".equals(model.getSpec().getClusterIP());
         Service service = new ServiceBuilder()
                 .withNewMetadata()
                 .withName(model.getMetadata()
@@ -94,7 +95,9 @@ final class ServiceStates {
                 .withAnnotations(model.getMetadata().getAnnotations())
                 .endMetadata()
                 .withNewSpec()
-                .withClusterIP(IP.matcher(address).matches() ? address : null)
+                .withClusterIP(isHeadless ? "None" : IP.matcher(address).matches() ? address : null)
+                .withIpFamilyPolicy(
+                        isHeadless || address.contains(":") ? model.getSpec().getIpFamilyPolicy() : null)
                 .withPublishNotReadyAddresses(model.getSpec().getPublishNotReadyAddresses())
                 .withPorts(model.getSpec().getPorts())
                 .withSelector(model.getSpec().getSelector())

@@ -54,7 +54,7 @@ record StrangerStates(Observation seen, Troubles found) {
 
     private static Stream<Endpoint> astray(Observation seen, LivePod pod) {
         return seen.release().endpoints().getOrDefault(announceName(seen, pod), List.of()).stream()
-                .filter(endpoint -> Owner.addresses(pod.manifest()).noneMatch(endpoint.address()::equals));
+                .filter(endpoint -> !pod.addresses().contains(endpoint.address()));
     }
 
     void check() {

@@ -86,7 +86,7 @@ public record Installed(String source, Manifests manifests) {
             String replaced = anyMembers(wanted).map(Manifest::name).orElse("");
             return new Change(
                     false, replaced, Map.of(), Map.of(), List.of(), Map.of(), false, false, List.of(), List.of(),
-                    Map.of(), List.of(), false);
+                    Map.of(), Map.of(), List.of(), false);
         }
         Manifest before = members(wanted).orElseThrow();
         Manifest after = wanted.members();
@@ -116,18 +116,25 @@ public record Installed(String source, Manifests manifests) {
                                         .find("NetworkPolicy", before.namespace(), name)
                                         .isEmpty())
                         .toList(),
-                manifests
-                        .find(
-                                "Service",
-                                before.namespace(),
-                                wanted.release().names().haproxy())
-                        .<Map<?, ?>>map(service -> service.at("spec").plain() instanceof Map<?, ?> spec ? spec : null)
-                        .orElse(Map.of()),
+                service(wanted, wanted.release().names().haproxy()),
+                announceService(wanted),
                 Stream.of("auth", "redis.config.maxmemory-policy")
                         .filter(key -> wanted.values().place(key).isPresent()
                                 && !wanted.values().merged().isLeftEmpty(key))
                         .toList(),
                 false);
+    }
+
+    /** The spec of the first one, or an empty map. */
+    Map<?, ?> announceService(Wanted wanted) {
+        return service(wanted, wanted.release().names().announce().getFirst());
+    }
+
+    private Map<?, ?> service(Wanted wanted, String name) {
+        return manifests
+                .find("Service", wanted.target().namespace(), name)
+                .<Map<?, ?>>map(service -> service.at("spec").plain() instanceof Map<?, ?> spec ? spec : null)
+                .orElse(Map.of());
     }
 
     private String pod(Manifest set, int index) {

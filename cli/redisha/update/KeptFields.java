@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import redisha.finding.Position;
 import redisha.finding.UserError;
 import redisha.manifest.Field;
@@ -69,7 +70,7 @@ final class KeptFields {
     private static void requireKnownClaims(Manifest installed) {
         for (Field claim : installed.at("spec", "volumeClaimTemplates").items()) {
             List<String> known = List.of("accessModes", "resources", "storageClassName", "volumeMode");
-            if (!claim.at("metadata", "name").textOrEmpty().equals("data")
+            if (!claim.at("metadata", "name").textOrEmpty().equals(dataVolume(installed))
                     || !known.containsAll(claim.at("spec").entries().keySet())) {
                 throw new UserError(
                         claim.where(),
@@ -79,12 +80,28 @@ final class KeptFields {
         }
     }
 
+    /** The volume that Redis mounts at /data, or else the first claim. */
+    private static String dataVolume(Manifest set) {
+        return Stream.concat(
+                        set.at("spec", "template", "spec", "containers").items().stream()
+                                .filter(container ->
+                                        container.at("name").textOrEmpty().equals("redis"))
+                                .flatMap(container -> container.at("volumeMounts").items().stream())
+                                .filter(mount ->
+                                        mount.at("mountPath").textOrEmpty().equals("/data")),
+                        set.at("spec", "volumeClaimTemplates").items().stream().map(claim -> claim.at("metadata")))
+                .map(volume -> volume.at("name").textOrEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
     private static Map<String, Object> values(Manifest set) {
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("podManagementPolicy", set.at("spec", "podManagementPolicy").textOr("OrderedReady"));
         List<Field> claims = set.at("spec", "volumeClaimTemplates").items();
         values.put("persistentVolume.enabled", !claims.isEmpty());
         for (Field claim : claims) {
+            values.put("dataVolumeOverride", dataVolume(set));
             values.put(
                     SIZE, claim.at("spec", "resources", "requests", "storage").written());
             values.put(

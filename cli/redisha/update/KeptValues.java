@@ -60,7 +60,14 @@ public record KeptValues(Installed installed, Function<GivenValues, Wanted> rend
         }
         if (set.isPresent()) {
             kept = KeptFields.keep(set.get(), wanted.members(), kept, notes);
-            kept = keep("ids", found, wanted, kept).orElse(kept);
+        }
+        return keepEach(List.of("ids", "image", "proxyImage", "headless"), found, wanted, kept);
+    }
+
+    private GivenValues keepEach(List<String> stages, Found found, Wanted wanted, GivenValues given) {
+        GivenValues kept = given;
+        for (String stage : stages) {
+            kept = keep(stage, found, wanted, kept).orElse(kept);
         }
         return kept;
     }
@@ -79,7 +86,9 @@ public record KeptValues(Installed installed, Function<GivenValues, Wanted> rend
         for (List<?> kept : installed.rows("update/keep", model, wanted)) {
             if (given.place((String) kept.get(0)).isEmpty()) {
                 notes.accept((String) kept.get(2));
-                return Optional.of(given.with(SetOption.TYPED, kept.get(0) + "=" + kept.get(1)));
+                return Optional.of(given.with(
+                        kept.get(1) instanceof String ? SetOption.STRING : SetOption.TYPED,
+                        kept.get(0) + "=" + kept.get(1)));
             }
         }
         return Optional.empty();
@@ -99,7 +108,18 @@ public record KeptValues(Installed installed, Function<GivenValues, Wanted> rend
                 set.map(Installed::variablesOfServers).orElse(List.of()),
                 set.map(each -> JsonWriter.compact(each.tree().plain())).orElse(""),
                 proxies.isPresent() || service.isPresent(),
-                proxies.map(KeptValues::keptApartBy).orElse(List.of()));
+                proxies.map(KeptValues::keptApartBy).orElse(List.of()),
+                Map.of("redis", imageOf("redis", set), "haproxy", imageOf("haproxy", proxies)),
+                installed.announceService(wanted));
+    }
+
+    private static String imageOf(String container, Optional<Manifest> workload) {
+        return workload.stream()
+                .flatMap(each -> each.at("spec", "template", "spec", "containers").items().stream())
+                .filter(each -> each.at("name").textOrEmpty().equals(container))
+                .map(each -> each.at("image").textOrEmpty())
+                .findFirst()
+                .orElse("");
     }
 
     /** Values that ask for half a protection cannot be rendered, so this is decided before the name of the StatefulSet is known. */

@@ -70,13 +70,15 @@ public final class GivenValues {
         return MergedValues.merge(schema, others);
     }
 
-    /** The values as they would be with one more option on the command line; not checked. */
+    /** The values as they would be with one more option on the command line. That is not checked; the others keep their warnings. */
     public GivenValues with(SetOption option, String text) {
         List<Layer> others = new ArrayList<>(layers);
         others.add(placeOf(option), SetExpression.parse(option, text, schema::secret, ValuesFile::text));
         List<Layer> all = new ArrayList<>(Profile.layers(named, others));
         all.addAll(others);
-        return new GivenValues(schema, named, others, MergedValues.merge(schema, all));
+        MergedValues more = MergedValues.merge(schema, all);
+        return new GivenValues(
+                schema, named, others, new MergedValues(more.root(), more.withRemovals(), merged.warnings()));
     }
 
     /** Behind the last of its kind: what comes later wins over it, as it would on the command line. */

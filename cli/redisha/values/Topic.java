@@ -38,11 +38,11 @@ enum Topic {
     NETWORK(
             "DNS and service meshes",
             "",
-            "clusterDomain dnsPolicy dnsConfig enableServiceLinks keepMemberPorts serviceMesh"),
+            "clusterDomain dnsPolicy dnsConfig enableServiceLinks keepMemberPorts announceServices ipFamilyPolicy ipFamilies serviceMesh"),
     NAMES(
             "Names, labels and annotations",
             "",
-            "nameOverride fullnameOverride labels extraLabels standardLabels podAnnotations serviceLabels"
+            "nameOverride fullnameOverride statefulSetSuffix dataVolumeOverride labels extraLabels standardLabels podAnnotations serviceLabels"
                     + " serviceAnnotations configmap"),
     OTHER("Everything else", "", "");
 

@@ -174,7 +174,9 @@
 - {from: 'master: {persistence: {enabled: false, medium: Memory, sizeLimit: 1Gi}}', to: {emptyDir: {medium: Memory, sizeLimit: 1Gi}}}
 - {from: 'master: {persistence: {medium: Memory}}', to: {emptyDir: null, persistentVolume.enabled: null}, says: With persistence}
 - from: 'master: {persistentVolumeClaimRetentionPolicy: {enabled: true, whenScaled: Delete}}'
-  to: {persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}}
+  to: {persistentVolumeClaimRetentionPolicy: {enabled: true, whenScaled: Delete}}
+- from: '{dataStorage: {enabled: true}, replica: {enabled: true, persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete, whenScaled: Retain}}}'
+  to: {persistentVolumeClaimRetentionPolicy: {enabled: true, whenDeleted: Delete}}
 - {from: 'master: {persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}}', to: {persistentVolumeClaimRetentionPolicy: null}, says: not enabled}
 - {from: 'master: {podAntiAffinityPreset: soft}', to: {hardAntiAffinity: false, haproxy.hardAntiAffinity: false}}
 - from: 'master: {podAnnotations: {reloader.stakater.com/auto: "true", team: shop}}'

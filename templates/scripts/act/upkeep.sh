@@ -5,7 +5,7 @@
 watch_addresses() {
     local before
     while :; do
-        if [ -e /data/conf/ready ]; then sleep "$INTERVAL"; else sleep 2; fi
+        if [ -e /data/conf/ready ] && ! has_pod_addresses; then sleep "$INTERVAL"; else sleep 2; fi
         before=$(first_line /data/conf/addresses)
         note_addresses address_of
         if [ "$(first_line /data/conf/addresses)" != "$before" ]; then wake_guard; fi
@@ -17,11 +17,14 @@ present() {
     last_address "$(member_at "$1")" "$1"
 }
 
-# follow_addresses: an announce Service that is created again has a new address. Redis and Sentinel would live on their open
-# connections until the first restart. No command changes the addresses that Sentinel knows, so its container restarts.
+# follow_addresses: an announce Service that is created again has a new address, and so has each new pod of a headless one. Redis
+# and Sentinel would live on their open connections until the first restart. No command changes the addresses that Sentinel knows,
+# so its container restarts.
 follow_addresses() {
     local view named master followed
     if [ ! -e /data/conf/moved ]; then return 0; fi
+    # A pod that is gone has no open connections. Its Redis is replaced like any other, and a restart would only delay that.
+    if has_pod_addresses && [ "$(redis_state)" != absent ]; then return 0; fi
     ADDRESS=$(own_address)
     followed=$(survey_redis "$OWN" "$ADDRESS" | pick follows)
     if [ "$(present "$followed")" != "$followed" ]; then
@@ -35,6 +38,8 @@ follow_addresses() {
     if [ "$master" = "$named" ] && [ "$(cat /data/conf/moved)" = followed ]; then return; fi
     # First, so that an address that changes from now on is followed in the next round.
     echo followed >/data/conf/moved
+    # A new pod makes itself known through a master that runs.
+    if has_pod_addresses && [ "$master" = "$named" ] && [ "$(echo "$view" | pick master vote)" = up ]; then return; fi
     echo "An announce Service has a new address; Sentinel restarts with $master as the master"
     name_master "$master" "$(echo "$view" | pick epoch vote)"
 }

@@ -69,10 +69,10 @@ cluster_domain() {
     awk '$1 == "search" { for (i = 2; i <= NF; i++) if (sub(/^([^.]+[.])?svc[.]/, ".", $i)) { print $i; exit } }' /etc/resolv.conf
 }
 
-# look_up INDEX: the address of a member's Service. The last dot keeps a search domain with a wildcard from answering.
+# look_up INDEX: the address of a member's Service, as in lib/members.sh. The last dot keeps a search domain with a wildcard from answering.
 look_up() {
     local name="$FULL_NAME-announce-$1.$OWN_NAMESPACE.svc${DOMAIN:+${DOMAIN%.}.}"
-    timeout 3 getent ahosts "$name" | awk 'NR == 1 { print $1 }'
+    timeout 3 getent ahosts "$name" | awk '!found || $1 ~ /:/ { found = $1 } END { print found }'
 }
 
 # addresses: a line 'INDEX ADDRESS' for each member. The highest index is first: REPLACE_ANNOUNCE1 is how REPLACE_ANNOUNCE10 begins.

@@ -33,8 +33,8 @@ require_volume() {
 
 # require_own_name: with another name, this pod would find no Services, or those of another release.
 require_own_name() {
-    if [ "$POD" != "$FULL_NAME-server-$INDEX" ]; then
-        stop_pod "This pod is called $POD, but the release was rendered for $FULL_NAME-server-$INDEX. A name prefix or suffix" \
+    if [ "$POD" != "$STATEFUL_SET-$INDEX" ]; then
+        stop_pod "This pod is called $POD, but the release was rendered for $STATEFUL_SET-$INDEX. A name prefix or suffix" \
             "cannot work, since the names are inside the configuration: set fullnameOverride and render again."
     fi
 }

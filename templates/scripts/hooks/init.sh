@@ -49,6 +49,16 @@ await_admission() {
     case $seen in *state=refusing* | *'locked '*) survey ;; *) echo "$seen" ;; esac
 }
 
+# await_last_master: a member without an address would count as one that was scaled away, and its pod may only be late.
+await_last_master() {
+    local name left="$PATIENCE"
+    name=$(first_line /data/last-master | cut -s -d ' ' -f 2)
+    while [ -n "$name" ] && [ -z "$(last_address "$name")" ] && [ $((left -= 1)) -ge 0 ]; do
+        sleep 1
+        note_addresses address_of
+    done
+}
+
 for file in redis.conf started ready stopped waiting addresses moved starts damaged history gate unsynced live-settings ../no-restore; do
     rm -f "/data/conf/$file"
 done
@@ -69,6 +79,7 @@ master=$(last_address "$(member_at "$named")")
 epoch=$(echo "$seen" | pick epoch "names=$named" | sort -n | tail -n 1)
 counter=$epoch
 if [ -z "$master" ]; then
+    if has_pod_addresses; then await_last_master; fi
     pair=$(remembered)
     master=${pair% *} epoch=${pair#* } counter=
 fi

@@ -24,6 +24,8 @@ END {
     # A limited Sentinel tells its address only after a login.
     else if (name != "" && limited && !("announce-ip" in value) && !index(user, "@" release)) other = " is=another"
     else other = other_identity(value["announce-ip"] "")
+    # With headless Services, a member of another release announces the very address that it has taken over.
+    if (other == "" && name != "" && user && !index(user, "@" release)) other = " is=another"
     # Somebody may have given a Sentinel of this release an outside address to announce.
     if (index(user, "@" release) && member_at(value["announce-ip"] "") ~ /^[?]?$/) other = ""
     if (other != "") { print "unheard", member other; exit }

@@ -140,6 +140,7 @@ write_config() {
         # A Redis that neither saves nor appends would keep the dump of a full copy, and load it long after its keys were deleted.
         echo 'rdb-del-sync-files yes'
         server_config redis
+        if [ -n "${POD_ZONE-}" ]; then echo "availability-zone $POD_ZONE"; fi
         own_settings
         first_settings $phase
         gate_users | sed 's/^/user /'

@@ -16,8 +16,7 @@
             release: {{ .derived.names.release | quote }}
           annotations:
             summary: {{ .summary | quote }}
-            description: {{ printf "%v See docs/runbook.md#%v of redisha, with NS=%v and NAME=%v." .fix .section .derived.names.namespace
-                .derived.names.full | quote }}
+            description: {{ printf "%v See docs/runbook.md#%v of redisha, with %v." .fix .section .derived.names.inRunbook | quote }}
             {{- if ne $runbook "" }}
             runbook_url: {{ printf "%v#%v" $runbook .section | quote }}
             {{- end }}
@@ -26,7 +25,7 @@
 {{- define "redis-ha-2.1.0.alerts.yaml" }}
 {{- $space := .derived.names.namespace }}
 {{- $full := .derived.names.full }}
-{{- $members := printf "namespace=\"%v\",pod=~\"%v-server-[0-9]+\"" $space $full }}
+{{- $members := printf "namespace=\"%v\",pod=~\"%v-[0-9]+\"" $space .derived.names.server }}
 {{- $of := printf "{%v}" $members }}
 {{- $masters := printf "redis_instance_info{%v,role=\"master\"}" $members }}
 {{- $recorded := printf "{namespace=\"%v\",fullname=\"%v\"}" $space $full }}

@@ -9,7 +9,7 @@
         "problem" "is longer than HAProxy allows"
         "fix" "Give at most 24d."
         "at" "") }}
-  {{- else if and (hasSuffix "Interval" .key) (regexMatch (printf "^(?:0+[a-z]*)$") .value) }}
+  {{- else if and (regexMatch (printf "^(?:.*(Interval|holdValid))$") .key) (regexMatch (printf "^(?:0+[a-z]*)$") .value) }}
     {{- include "redis-ha-2.1.0.checks-lib.error" (dict
         "id" "haproxy-time"
         "key" .key
@@ -29,43 +29,45 @@
 {{- define "redis-ha-2.1.0.checks-haproxy" }}
 {{- $proxy := .Values.haproxy }}
 {{- $custom := not (empty .Values.haproxy.customConfig) }}
-{{- $file := ternary "customConfig" "extraConfig" $custom }}
 {{- $kinds := list "global" "defaults" "frontend" "backend" "listen" "userlist" }}
 {{- $sections := printf
     (print "(frontend|listen)\\s+(ft_redis_master|health_check_http_url)|resolvers\\s+kubernetes|(backend|listen)\\s+(bk_redis_master|check_"
-      "if_redis_is_master_0|lua_to_redis|lua_to_sentinel)%v%v")
+      "if_redis_is_master_0|lua_to_redis|lua_to_sentinel)%v%v%v")
+    (ternary "|resolvers\\s+kubedns" "" (not (empty $proxy.resolvers.enabled)))
     (ternary "|(frontend|listen)\\s+stats" "" (not (empty $proxy.metrics.enabled)))
     (ternary "|(frontend\\s+ft|backend\\s+bk)_redis_slave" "" (not (empty $proxy.readOnly.enabled))) }}
-{{ range $lineIndex, $line := splitList "\n" (list (index $proxy $file) | join "") }}
-  {{- $first := regexReplaceAll "(?s)^\\s*([\\w-]*).*$" $line "$1" }}
-  {{- if and
-      (not (contains "{{" $line))
-      (regexMatch (printf "^(?:(?s).*[\\x22'].*)$")
-        (regexReplaceAll "\\x22[^\\x22]*\\x22|'[^']*'|#.*" (regexReplaceAll "\\\\." $line "") "")) }}
-    {{- include "redis-ha-2.1.0.checks-lib.error" (dict
-        "id" "haproxy-config"
-        "key" (printf "haproxy.%v" $file)
-        "problem" (printf "has an unclosed quote in its line %v" (add $lineIndex 1))
-        "fix" "Close it, or write a backslash before it."
-        "at" "") }}
-  {{- else if and
-      (not (has $first $kinds))
-      (ne $first "")
-      (not (contains "/*" (list (index $proxy $file) | join "")))
-      (ne (include "redis-ha-2.1.0.closest" (list $first $kinds 1)) "") }}
-    {{- include "redis-ha-2.1.0.checks-lib.error" (dict
-        "id" "haproxy-config"
-        "key" (printf "haproxy.%v" $file)
-        "problem" (printf "begins its line %v with a word that HAProxy does not know" (add $lineIndex 1))
-        "fix" (printf "Did you mean '%v'?" (include "redis-ha-2.1.0.closest" (list $first $kinds 1)))
-        "at" "") }}
-  {{- else if and (not $custom) (regexMatch (printf "^(?:%v)$" (printf "(?s)\\s*(%v)(\\s.*)?" $sections)) $line) }}
-    {{- include "redis-ha-2.1.0.checks-lib.error" (dict
-        "id" "haproxy-config"
-        "key" (printf "haproxy.%v" $file)
-        "problem" (printf "repeats a section that redisha writes, in its line %v" (add $lineIndex 1))
-        "fix" "Give yours another name."
-        "at" "") }}
+{{ range $fileIndex, $file := ternary (list "customConfig") (list "globalConfig" "extraConfig") $custom }}
+  {{- range $lineIndex, $line := splitList "\n" (list (index $proxy $file) | join "") }}
+    {{- $first := regexReplaceAll "(?s)^\\s*([\\w-]*).*$" $line "$1" }}
+    {{- if and
+        (not (contains "{{" $line))
+        (regexMatch (printf "^(?:(?s).*[\\x22'].*)$")
+          (regexReplaceAll "\\x22[^\\x22]*\\x22|'[^']*'|#.*" (regexReplaceAll "\\\\." $line "") "")) }}
+      {{- include "redis-ha-2.1.0.checks-lib.error" (dict
+          "id" "haproxy-config"
+          "key" (printf "haproxy.%v" $file)
+          "problem" (printf "has an unclosed quote in its line %v" (add $lineIndex 1))
+          "fix" "Close it, or write a backslash before it."
+          "at" "") }}
+    {{- else if and
+        (not (has $first $kinds))
+        (ne $first "")
+        (not (contains "/*" (list (index $proxy $file) | join "")))
+        (ne (include "redis-ha-2.1.0.closest" (list $first $kinds 1)) "") }}
+      {{- include "redis-ha-2.1.0.checks-lib.error" (dict
+          "id" "haproxy-config"
+          "key" (printf "haproxy.%v" $file)
+          "problem" (printf "begins its line %v with a word that HAProxy does not know" (add $lineIndex 1))
+          "fix" (printf "Did you mean '%v'?" (include "redis-ha-2.1.0.closest" (list $first $kinds 1)))
+          "at" "") }}
+    {{- else if and (not $custom) (regexMatch (printf "^(?:%v)$" (printf "(?s)\\s*(%v)(\\s.*)?" $sections)) $line) }}
+      {{- include "redis-ha-2.1.0.checks-lib.error" (dict
+          "id" "haproxy-config"
+          "key" (printf "haproxy.%v" $file)
+          "problem" (printf "repeats a section that redisha writes, in its line %v" (add $lineIndex 1))
+          "fix" "Give yours another name."
+          "at" "") }}
+    {{- end }}
   {{- end }}
 {{- end }}
 
@@ -73,8 +75,9 @@
   {{- range $name := list "checkInterval" "checkFastInterval" "voteInterval" "hardStopAfter" }}
     {{- include "redis-ha-2.1.0.checks-haproxy.time" (dict "key" (printf "haproxy.%v" $name) "value" (list (index $proxy $name) | join "")) }}
   {{- end }}
-  {{- range $name := list "connect" "server" "client" "check" "tunnel" }}
+  {{- range $name := list "connect" "server" "client" "check" "tunnel" "queue" }}
     {{- include "redis-ha-2.1.0.checks-haproxy.time" (dict "key" (printf "haproxy.timeout.%v" $name) "value" (list (index $proxy.timeout $name) | join "")) }}
   {{- end }}
+  {{- include "redis-ha-2.1.0.checks-haproxy.time" (dict "key" "haproxy.resolvers.holdValid" "value" ($proxy.resolvers.holdValid | default "")) }}
 {{- end }}
 {{- end }}

@@ -93,12 +93,38 @@
         "at" "") }}
   {{- end }}
 {{- end }}
-{{ if and (not .Values.redis.readinessProbe.enabled) (not .Values.redis.startupProbe.enabled) (gt .derived.replicas 1) }}
+{{ $startup := .Values.redis.startupProbe }}
+{{- $readiness := .Values.redis.readinessProbe }}
+{{- if eq .derived.replicas 1 }}
+{{- else if $readiness.override }}
+  {{- if include "redis-ha-2.1.0.checks-lib.hasOwnGuardProbe" . | eq "true" }}
+    {{- include "redis-ha-2.1.0.checks-lib.warning" (dict
+        "id" "ready-too-early"
+        "key" "redis.readinessProbe.override"
+        "problem"
+        (print "and splitBrainDetection.readinessProbe both have your own checks, so an update may stop the next member before "
+          "the last one has its data")
+        "fix" "Remove one of the two, or let one of them test that the file /data/conf/ready exists."
+        "at" "") }}
+  {{- end }}
+{{- else if and (not $readiness.enabled) (or (not $startup.enabled) $startup.override) }}
   {{- include "redis-ha-2.1.0.checks-lib.warning" (dict
       "id" "ready-too-early"
       "key" "redis.readinessProbe.enabled"
-      "problem" "is false and the startup probe is off too, so an update stops the next member before the last one has its data"
-      "fix" "Switch redis.readinessProbe or redis.startupProbe on."
+      "problem" (printf "is false and the startup probe is %v, so an update stops the next member before the last one has its data"
+        (ternary "your own" "off too" (not (empty $startup.override))))
+      "fix" (printf "Switch redis.readinessProbe%v on." (ternary "" " or redis.startupProbe" (not (empty $startup.override))))
+      "at" "") }}
+{{- end }}
+{{ if and
+    .Values.redis.availabilityZone.enabled
+    (regexMatch (printf "^(?:(.*/)?redis(-stack(-server)?)?)$")
+      (include "redis-ha-2.1.0.checks-lib.repositoryOf" (dict "image" .Values.image))) }}
+  {{- include "redis-ha-2.1.0.checks-lib.error" (dict
+      "id" "valkey-only"
+      "key" "redis.availabilityZone.enabled"
+      "problem" "needs Valkey, since Redis does not start with the setting availability-zone"
+      "fix" "Remove it, or use an image of Valkey."
       "at" "") }}
 {{- end }}
 {{ if and .Values.passwordsAsFiles .derived.hasPasswords }}
@@ -111,6 +137,13 @@
       "sentinel.lifecycle"
       "splitBrainDetection.livenessProbe"
       "splitBrainDetection.readinessProbe"
+      "splitBrainDetection.startupProbe"
+      "redis.livenessProbe.override"
+      "redis.readinessProbe.override"
+      "redis.startupProbe.override"
+      "sentinel.livenessProbe.override"
+      "sentinel.readinessProbe.override"
+      "sentinel.startupProbe.override"
       "haproxy.lifecycle"
       "haproxy.livenessProbe" }}
     {{- $command := list (include "redis-ha-2.1.0.valueAt" (list $.Values $key) | fromJsonArray | first) | join "" }}
@@ -244,12 +277,12 @@
     .derived.hasHaproxy
     .Values.redis.containerMemory
     (eq (list (include "redis-ha-2.1.0.valueAt" (list .Values "haproxy.resources.limits.memory") | fromJsonArray | first) | join "") "1Gi")
-    (gt (.Values.haproxy.maxconn | toString | atoi) 8192) }}
+    (gt .derived.haproxy.maxClients 8192) }}
   {{- include "redis-ha-2.1.0.checks-lib.warning" (dict
       "id" "proxy-memory"
       "key" "haproxy.maxconn"
       "problem" "is more than twice the 4096 clients for which redis.containerMemory gives HAProxy a limit of 1Gi"
-      "fix" (printf "Set haproxy.resources.limits.memory to %vGi." (div (add (.Values.haproxy.maxconn | toString | atoi) 4095) 4096))
+      "fix" (printf "Set haproxy.resources.limits.memory to %vGi." (div (add .derived.haproxy.maxClients 4095) 4096))
       "at" "") }}
 {{- end }}
 {{ if and (not .derived.redis.hasPassword) (include "redis-ha-2.1.0.checks-lib.exposesAnybody" . | eq "true") }}

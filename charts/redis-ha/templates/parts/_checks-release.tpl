@@ -129,6 +129,10 @@
       "fix" "Choose a release name or fullnameOverride that begins with a letter."
       "at" $origin) }}
 {{- end }}
+{{- $added := max (add (sub (len $names.server) (len $names.full)) 11) (sub (len (list (last $names.announce) | join "")) (len $names.full))
+    (ternary 18 0 .derived.hasBackups) (ternary 16 0 (not (empty (and
+      .derived.hasHaproxy
+      (include "redis-ha-2.1.0.valueAt" (list .derived "haproxy.hasMetricsService") | fromJsonArray | first))))) }}
 {{- if not (regexMatch (printf "^(?:[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)$") $names.app) }}
   {{- include "redis-ha-2.1.0.checks-lib.error" (dict
       "id" "names"
@@ -136,15 +140,26 @@
       "problem" (printf "'%v' is no value that a label can have" (regexReplaceAll .facts.afterName $names.app "$1..."))
       "fix" "Use letters, digits, dashes, dots and underscores, such as cache-1."
       "at" "") }}
-{{- else if gt (len $names.full) 45 }}
+{{- else if gt (add (len $names.full) $added) 63 }}
   {{- include "redis-ha-2.1.0.checks-lib.error" (dict
       "id" "names"
       "key" ""
       "problem" (printf
-        (print "the object names would begin with '%v', which is %v characters long; Kubernetes would refuse the pods of "
-          "a StatefulSet of that name") (regexReplaceAll .facts.afterName $names.full "$1...") (len $names.full))
-      "fix" "Choose a release name or fullnameOverride that keeps it within 45 characters."
+        (print "the object names would begin with '%v', which is %v characters long; Kubernetes would refuse the pods or "
+          "the Services that are named after it") (regexReplaceAll .facts.afterName $names.full "$1...") (len $names.full))
+      "fix" (printf "Choose a release name or fullnameOverride that keeps it within %v characters%v" (sub 63 $added)
+        (ternary "." ", or a shorter statefulSetSuffix." (eq .Values.statefulSetSuffix "server")))
       "at" $origin) }}
+{{- end }}
+{{- if or
+    (regexMatch (printf "^(?:config|health|tls-certs|host-sys|script-mount|redisha-.*)$") $names.dataVolume)
+    (and (eq $names.dataVolume "conf") .Values.configInMemory) }}
+  {{- include "redis-ha-2.1.0.checks-lib.error" (dict
+      "id" "names"
+      "key" "dataVolumeOverride"
+      "problem" "is the name of another volume of the members"
+      "fix" (printf "Choose another name%v" (ternary ", or set configInMemory to false." "." (eq $names.dataVolume "conf")))
+      "at" "") }}
 {{- end }}
 {{- if not (regexMatch (printf "^(?:[A-Za-z0-9_.-]+)$") $redis.masterGroup) }}
   {{- include "redis-ha-2.1.0.checks-lib.error" (dict
@@ -178,7 +193,7 @@
   {{- $cause := "" }}
   {{- if not .Values.persistentVolume.enabled }}
     {{- $cause = ternary "the next pods may start on other nodes than their folders" "the members have no volumes" (not (kindIs "invalid" .derived.hostPath)) }}
-  {{- else if eq ($retention.whenScaled | default "") "Delete" }}
+  {{- else if and $retention.enabled (eq ($retention.whenScaled | default "") "Delete") }}
     {{- $cause = "persistentVolumeClaimRetentionPolicy.whenScaled is Delete" }}
   {{- else if not (include "redis-ha-2.1.0.checks-lib.savesData" (dict "conf" (include "redis-ha-2.1.0.checks-lib.givenConfig" .)) | eq "true") }}
     {{- $cause = "Redis does not save to its volume" }}

@@ -527,7 +527,7 @@
           "fix" ""
           "facts" .facts) }}
     {{- end }}
-    {{- if not $proxy.maxconn }}
+    {{- if eq .derived.haproxy.maxconn 0 }}
       {{- include "redis-ha-2.1.0.checks-lib.rule" (dict
           "id" "ha/haproxy-without-maxconn"
           "key" "haproxy.maxconn"

@@ -50,12 +50,30 @@
         "fix" (printf "Update it with 2.0.0 first ('git checkout 1910a1a6'), and wait until that roll-out has finished. %v" $anyway)) }}
   {{- end }}
 {{- end }}
+{{ $checked := .derived.checkedChart }}
+{{- $chartVersion := regexReplaceAll "^.*?-(\\d+\\.\\d+\\.\\d+).*$" (list ($metadata.labels | default dict).chart | join "") "$1" }}
+{{- if and
+    (ne (list ($metadata.labels | default dict).heritage | join "") "redisha")
+    (regexMatch (printf "^(?:\\d+\\.\\d+\\.\\d+)$") $chartVersion)
+    (gt (include "redis-ha-2.1.0.checks-lib.rankOf" (dict "tag" $chartVersion) | atoi)
+      (include "redis-ha-2.1.0.checks-lib.rankOf" (dict "tag" $checked) | atoi))
+    (not (index (.Values.ignoreChecks | default dict) "adoption/unchecked-chart")) }}
+  {{- include "redis-ha-2.1.0.checks-update.refuse" (dict
+      "subject" "version"
+      "key" ""
+      "problem" (printf
+        (print "StatefulSet %v is of version %v of DandyDeveloper's chart, and this redisha has been checked only up to %v. "
+          "Pods of a later version may fail during the rollout") $server $chartVersion $checked)
+      "fix"
+      (print "Use a newer redisha. To adopt it anyway, make a backup and add this line to the values: ignoreChecks: {adoption/unchecked-char"
+        "t: REASON}")) }}
+{{- end }}
 {{ if and (ne .change.replaced "") (not $isForced) }}
   {{- include "redis-ha-2.1.0.checks-update.refuse" (dict
       "subject" "name"
       "key" ""
       "problem" (printf "StatefulSet %v is installed, but these values would start %v without its data and logins" .change.replaced $server)
-      "fix" (printf "%v They need its fullnameOverride or nameOverride. %v" $withValues $anyway)) }}
+      "fix" (printf "%v They need its fullnameOverride or nameOverride, and its statefulSetSuffix. %v" $withValues $anyway)) }}
 {{- end }}
 {{ $redis := .derived.logins.redis }}
 {{- $sentinel := .derived.logins.sentinel }}
@@ -205,6 +223,7 @@
   {{- $orphan := printf "run 'kubectl delete statefulset %v -n %v --cascade=orphan' before you " $server .derived.names.namespace }}
   {{- $newVolumes := "; for new ones, follow \"Replace a volume or a node\" in docs/operate.md." }}
   {{- $volumes := dict
+      "dataVolumeOverride" " New pods then get new PVCs without the data, so first follow \"Save the data\" in the runbook."
       "persistentVolume.enabled" " New pods then start without the files of the old ones, so first follow \"Save the data\" in the runbook."
       "persistentVolume.size"
       " Existing PVCs keep their size, and cannot shrink; to enlarge them, follow \"Grow the volumes\" in docs/operate.md."
@@ -221,6 +240,15 @@
           (ternary (printf "%vupgrade" $orphan) (printf "render without --from, and %vapply" $orphan) $.change.byHelm)
           (ternary "" (index $volumes $key) (kindIs "invalid" (index $volumes $key))) $id)) }}
   {{- end }}
+{{- end }}
+{{ $isHeadless := eq (list .change.announce.clusterIP | join "") "None" }}
+{{- if and .change.announce (ne $isHeadless (not (empty .Values.announceServices.headless))) }}
+  {{- include "redis-ha-2.1.0.checks-update.refuse" (dict
+      "subject" "headless"
+      "key" ""
+      "problem" "these values change announceServices.headless, and Kubernetes cannot change that in a Service"
+      "fix" (printf "Write %v. To change it, first stop the release with 'replicas: 0' and delete its announce Services%v"
+        (toString $isHeadless) (ternary "." ", and then render without --from." .change.byHelm))) }}
 {{- end }}
 {{ $pod := ternary dict
     ((.change.installed.spec | default dict).template | default dict).spec
@@ -299,7 +327,7 @@
   {{- $hasHostPath := false }}
   {{- $oldPods := ternary dict ($spec.template | default dict).spec (kindIs "invalid" ($spec.template | default dict).spec) }}
   {{- range $volume := $oldPods.volumes | default list }}
-    {{- $hasHostPath = or $hasHostPath (and (eq (list $volume.name | join "") "data") (not (kindIs "invalid" $volume.hostPath))) }}
+    {{- $hasHostPath = or $hasHostPath (and (eq (list $volume.name | join "") $.derived.names.dataVolume) (not (kindIs "invalid" $volume.hostPath))) }}
   {{- end }}
   {{- $isKnown := and
       (regexMatch (printf "^(?:/data(/.*)?)$") (include "redis-ha-2.1.0.directive" (list $oldConfig "dir")))

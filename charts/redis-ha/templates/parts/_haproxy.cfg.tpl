@@ -114,12 +114,12 @@ listen lua_to_{{ include "redis-ha-2.1.0.shellWord" .kind }}
 {{- end }}
 
 {{- define "redis-ha-2.1.0.haproxy.maxconn" }}
-{{- if not (kindIs "invalid" .given.maxconn) }}
+{{- if ne .haproxy.maxClients 0 }}
   # 1 % of the connections stays free for the health listener.
 {{- if .haproxy.hasReadOnly }}
   tcp-request connection set-var(sess.readers) fe_conn(ft_redis_slave)
 {{- end }}
-  acl full fe_conn(ft_redis_master){{ if .haproxy.hasReadOnly }},add(sess.readers){{ end }},mul(100),div(99) ge {{ .given.maxconn }}
+  acl full fe_conn(ft_redis_master){{ if .haproxy.hasReadOnly }},add(sess.readers){{ end }},mul(100),div(99) ge {{ .haproxy.maxClients }}
   tcp-request connection reject if full
 {{- end }}
 {{- end }}
@@ -138,6 +138,9 @@ listen lua_to_{{ include "redis-ha-2.1.0.shellWord" .kind }}
 {{- end }}
 
 {{- define "redis-ha-2.1.0.haproxy.maxclients" }}
+{{- if gt (.given.backendMaxConn | toString | atoi) 0 }}
+  default-server maxconn {{ .given.backendMaxConn | toString | atoi }}
+{{- end }}
 .if feature(LUA)
   # Lua keeps this limit a little below maxclients of Redis, so that checks, Sentinels and replicas still get in.
   tcp-request content lua.refuse {{ include "redis-ha-2.1.0.shellWord" (ternary "master" "replicas" (eq .role "master")) }} if { {{ "" -}}
@@ -202,8 +205,8 @@ global
 {{- if eq $given.onNoQuorum "role" }}
   setenv REDISHA_ON_NO_QUORUM role
 {{- end }}
-{{- if not (kindIs "invalid" $given.maxconn) }}
-  setenv REDISHA_MAXCONN {{ $given.maxconn }}
+{{- if ne $haproxy.maxClients 0 }}
+  setenv REDISHA_MAXCONN {{ $haproxy.maxClients }}
 {{- end }}
   setenv REDISHA_CONNECT_TIMEOUT {{ include "redis-ha-2.1.0.haproxy.millis" (dict "time" ($given.timeout.connect | default "")) | atoi }}
   setenv REDISHA_CHECK_TIMEOUT {{ max (include "redis-ha-2.1.0.haproxy.millis" (dict "time" ($given.timeout.check | default "")) | atoi) $checkMillis }}
@@ -221,11 +224,11 @@ global
   # Without this script, these versions leave a client hanging if its master goes down during the connect.
   lua-load /usr/local/etc/haproxy/haproxy_closing.lua
 .endif
-{{- if not (kindIs "invalid" $given.maxconn) }}
-  # {{ $given.maxconn }} for clients, and the rest for Lua.
-  maxconn {{ add $given.maxconn (mul 8 .derived.replicas) }}
+{{- if ne $haproxy.maxClients 0 }}
+  # {{ $haproxy.maxClients }} for clients, and the rest for Lua.
+  maxconn {{ $haproxy.maxconn }}
 {{- end }}
-{{- if and (not (kindIs "invalid" $given.maxThreads)) (not (contains "nbthread" ($given.extraConfig | default ""))) }}
+{{- if and (not (kindIs "invalid" $given.maxThreads)) (not (contains "nbthread" (printf "%v%v" ($given.extraConfig | default "") $haproxy.globalConfig))) }}
 .if version_atleast(3.0)
   # HAProxy would start a thread for each processor of the node, whatever the limits of its container are.
   thread-hard-limit {{ $given.maxThreads }}
@@ -237,6 +240,10 @@ global
 {{- if .derived.hasSecrets }}
 {{- include "redis-ha-2.1.0.haproxy_secrets.cfg" . }}
 {{- end }}
+{{- if ne $haproxy.globalConfig "" }}
+
+{{ $haproxy.globalConfig }}
+{{- end }}
 
 defaults REDIS
   mode tcp
@@ -245,20 +252,31 @@ defaults REDIS
   timeout client {{ include "redis-ha-2.1.0.shellWord" $given.timeout.client }}
   timeout check {{ include "redis-ha-2.1.0.shellWord" $given.timeout.check }}
   timeout tunnel {{ include "redis-ha-2.1.0.shellWord" $given.timeout.tunnel }}
+{{- if $given.timeout.queue }}
+  timeout queue {{ include "redis-ha-2.1.0.shellWord" $given.timeout.queue }}
+{{- end }}
   # A name that does not resolve at the start may do so later.
   default-server check inter {{ include "redis-ha-2.1.0.shellWord" $given.checkInterval }} init-addr last,libc,none resolvers kubernetes
 
 # HAProxy follows a name whose address changes. Trouble with DNS never takes away an address that is known.
 resolvers kubernetes
   parse-resolv-conf
-  timeout resolve 10s
+  timeout resolve {{ include "redis-ha-2.1.0.shellWord"
+      (ternary "1s" (ternary $given.resolvers.holdValid "10s" $given.resolvers.enabled) .Values.announceServices.headless) }}
   hold other 24d
   hold refused 24d
   hold nx 24d
   hold timeout 24d
-
+{{ if $given.resolvers.enabled }}
+# For the servers of haproxy.extraConfig.
+resolvers kubedns
+  parse-resolv-conf
+  timeout resolve 1s
+  timeout retry 1s
+  hold valid {{ include "redis-ha-2.1.0.shellWord" $given.resolvers.holdValid }}
+{{ end }}
 # /healthz says that HAProxy runs, /readyz that it would let a client through to a master.
-    {{- if not (kindIs "invalid" $given.maxconn) }} /clients says how full it is.{{ end }}
+    {{- if ne $haproxy.maxClients 0 }} /clients says how full it is.{{ end }}
 listen health_check_http_url
   bind {{ include "redis-ha-2.1.0.haproxy.bind" (dict "port" $haproxy.healthPort "given" $given) }}
       {{- include "redis-ha-2.1.0.haproxy.v6" (dict "given" $given) }}
@@ -266,12 +284,12 @@ listen health_check_http_url
   option disable-h2-upgrade
   monitor-uri /healthz
   option dontlognull
-{{- if not (kindIs "invalid" $given.maxconn) }}
+{{- if ne $haproxy.maxClients 0 }}
 {{- if $haproxy.hasReadOnly }}
   http-request set-var(txn.readers) fe_conn(ft_redis_slave)
 {{- end }}
   http-request return status 200 content-type text/plain lf-string "%[fe_conn(ft_redis_master)
-      {{- if $haproxy.hasReadOnly }},add(txn.readers){{ end }}] of {{ $given.maxconn }}\n" if { path /clients }
+      {{- if $haproxy.hasReadOnly }},add(txn.readers){{ end }}] of {{ $haproxy.maxClients }}\n" if { path /clients }
 {{- end }}
 {{- range $i := .derived.indexes }}
   http-request set-var(txn.master) str(R{{ $i }}) if {{ include "redis-ha-2.1.0.haproxy.elected" (dict "i" $i) }}
@@ -391,7 +409,7 @@ frontend ft_redis_master
   bind {{ include "redis-ha-2.1.0.haproxy.bind" (dict "port" $haproxy.port "given" $given) }}{{ include "redis-ha-2.1.0.haproxy.v6" (dict "given" $given) }}
 {{- end }}
 {{- include "redis-ha-2.1.0.haproxy.keepAlive" . }}
-{{- include "redis-ha-2.1.0.haproxy.maxconn" (dict "given" $given "haproxy" $haproxy) }}
+{{- include "redis-ha-2.1.0.haproxy.maxconn" (dict "haproxy" $haproxy) }}
 {{- if .derived.joins }}
   tcp-request content accept if { srv_is_up(check_if_joining/R0) }
 {{- end }}
@@ -455,7 +473,7 @@ frontend ft_redis_slave
       {{- if $haproxy.readOnlyHasTls }}{{ include "redis-ha-2.1.0.haproxy.front" (dict "haproxy" $haproxy) }}{{ end }}
       {{- include "redis-ha-2.1.0.haproxy.v6" (dict "given" $given) }}
 {{- include "redis-ha-2.1.0.haproxy.keepAlive" . }}
-{{- include "redis-ha-2.1.0.haproxy.maxconn" (dict "given" $given "haproxy" $haproxy) }}
+{{- include "redis-ha-2.1.0.haproxy.maxconn" (dict "haproxy" $haproxy) }}
   use_backend bk_redis_slave
 {{ end }}
 # A server here is up if its Redis says that it is the master and has loaded its data.
@@ -485,7 +503,7 @@ backend bk_redis_master
   default-server downinter "$REDISHA_RECHECK_INTERVAL"
 {{- end }}
 {{- include "redis-ha-2.1.0.haproxy.probes" (dict "given" $given "checkMillis" $checkMillis) }}
-{{- include "redis-ha-2.1.0.haproxy.maxclients" (dict "role" "master") }}
+{{- include "redis-ha-2.1.0.haproxy.maxclients" (dict "role" "master" "given" $given) }}
 {{- include "redis-ha-2.1.0.haproxy.closing" . }}
   # With the weight 0, only the rules choose a server. Balancing over all that call themselves master would be a split brain.
   default-server weight 0
@@ -509,7 +527,7 @@ backend bk_redis_slave
   # A replica that has never finished a sync reports the time -1.
   tcp-check expect min-recv 1 ! rstring -LOADING|master_link_down_since_seconds:-1
 {{- include "redis-ha-2.1.0.haproxy.probes" (dict "given" $given "checkMillis" $checkMillis) }}
-{{- include "redis-ha-2.1.0.haproxy.maxclients" (dict "role" "slave") }}
+{{- include "redis-ha-2.1.0.haproxy.maxclients" (dict "role" "slave" "given" $given) }}
 {{- include "redis-ha-2.1.0.haproxy.closing" . }}
 {{- range $i := .derived.indexes }}
   server R{{ $i }} {{ include "redis-ha-2.1.0.shellWord" (index $.derived.names.announceHost $i) }}:{{ $.derived.redis.ports.dialled }}

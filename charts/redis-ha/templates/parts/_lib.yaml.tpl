@@ -139,6 +139,15 @@ metadata:
       "Values" .Values) | fromJson | toJson }}
 {{- end }}
 
+{{- define "redis-ha-2.1.0.lib.memberFamilies" }}
+  {{- if .Values.ipFamilyPolicy }}
+  ipFamilyPolicy: {{ .Values.ipFamilyPolicy | quote }}
+  {{- end }}
+  {{- if .Values.ipFamilies }}
+  ipFamilies: {{- include "redis-ha-2.1.0.yaml" .Values.ipFamilies | nindent 4 }}
+  {{- end }}
+{{- end }}
+
 {{- define "redis-ha-2.1.0.lib.memberTarget" }}
       {{- if .Values.keepMemberPorts }}
       targetPort: {{ .number }}
@@ -444,8 +453,20 @@ metadata:
               readOnly: true
 {{- end }}
 
+{{- define "redis-ha-2.1.0.lib.copiedProbe" }}
+          {{- if eq .kind "livenessProbe" }}
+          livenessProbe: {{- include "redis-ha-2.1.0.yaml" .probe | nindent 12 }}
+          {{- else if eq .kind "readinessProbe" }}
+          readinessProbe: {{- include "redis-ha-2.1.0.yaml" .probe | nindent 12 }}
+          {{- else }}
+          startupProbe: {{- include "redis-ha-2.1.0.yaml" .probe | nindent 12 }}
+          {{- end }}
+{{- end }}
+
 {{- define "redis-ha-2.1.0.lib.probe" }}
-          {{- if (index .of .kind).enabled }}
+          {{- if (index .of .kind).override }}
+          {{- include "redis-ha-2.1.0.lib.copiedProbe" (dict "kind" .kind "probe" (index .of .kind).override) }}
+          {{- else if (index .of .kind).enabled }}
           {{ .kind | quote }}:
             initialDelaySeconds: {{ include "redis-ha-2.1.0.json" (index .of .kind).initialDelaySeconds }}
             periodSeconds: {{ include "redis-ha-2.1.0.json" (index .of .kind).periodSeconds }}

@@ -19,7 +19,18 @@
   {{- if $checksClients }}
     {{- $clientCa = .derived.tls.ca }}
   {{- end }}
+{{ $globalConfig := "" }}
+  {{- if eq $customConfig "" }}
+    {{- $globalConfig = include "redis-ha-2.1.0.evaluatedText" (list .chartContext "haproxy.globalConfig") }}
+  {{- end }}
+  {{- $ofProcess := min (include "redis-ha-2.1.0.directive" (list (regexReplaceAll "#.*" $globalConfig "") "maxconn") | toString | atoi) 2147483647 }}
+  {{- $forLua := mul 8 .derived.replicas }}
 {{ $_ := set .derived "haproxy" (dict
+    "globalConfig" $globalConfig
+    "maxClients" (ternary (max (sub $ofProcess $forLua) 1) ($given.maxconn | toString | atoi) (gt $ofProcess 0))
+    "maxconn" (ternary $ofProcess (min (add ($given.maxconn | toString | atoi) $forLua) 2147483647) (or
+      (gt $ofProcess 0)
+      (not (not (kindIs "invalid" $given.maxconn)))))
     "port" $port
     "healthPort" 8888
     "hasReadOnly" $hasReadOnly

@@ -7,18 +7,20 @@
 {{- $services := list }}
 {{- $hosts := list }}
 {{- range $index := .derived.indexes }}
-  {{- $pods = concat $pods (list (printf "%v-server-%v" $full $index)) }}
+  {{- $pods = concat $pods (list (printf "%v-%v" $.derived.names.server $index)) }}
   {{- $services = concat $services (list (printf "%v-announce-%v" $full $index)) }}
   {{- $hosts = concat $hosts (list (printf "%v-announce-%v.%v.svc" $full $index $.derived.names.namespace)) }}
 {{- end }}
+{{- $hasUsualNames := and (eq .derived.names.server (printf "%v-server" $full)) (eq .derived.names.dataVolume "data") }}
 {{- $_ := set .derived.names "haproxyServiceAccount" (ternary (printf "%v-haproxy" .derived.names.serviceAccount)
     .Values.haproxy.serviceAccountName (not (empty .Values.haproxy.serviceAccount.create))) }}
 {{- $_ := set .derived.names "haproxyApp" (printf "%v-haproxy" .derived.names.app) }}
 {{- $_ := set .derived.names "haproxy" (printf "%v-haproxy" $full) }}
-{{- $_ := set .derived.names "server" (printf "%v-server" $full) }}
 {{- $_ := set .derived.names "member" $pods }}
 {{- $_ := set .derived.names "announce" $services }}
 {{- $_ := set .derived.names "announceHost" $hosts }}
+{{- $_ := set .derived.names "inRunbook" (printf "NS=%v%v" .derived.names.namespace (ternary (printf " and NAME=%v" $full)
+    (printf ", NAME=%v, SET=%v and VOLUME=%v" $full .derived.names.server .derived.names.dataVolume) $hasUsualNames)) }}
 {{- $_ := set .derived.names "configMap" (printf "%v-configmap" $full) }}
 {{- $_ := set .derived.names "healthConfigMap" (printf "%v-health-configmap" $full) }}
 {{- $_ := set .derived.names "exporterScriptConfigMap" (printf "%v-exporter-script-configmap" $full) }}

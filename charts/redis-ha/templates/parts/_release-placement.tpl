@@ -3,11 +3,15 @@
 
 {{- define "redis-ha-2.1.0.release-placement.constraints" }}
   {{- ternary (list
-      (dict
-        "maxSkew" (max 1 (.spread.maxSkew | toString | atoi))
-        "topologyKey" (.spread.topologyKey | default "topology.kubernetes.io/zone")
-        "whenUnsatisfiable" (.spread.whenUnsatisfiable | default "ScheduleAnyway")
-        "labelSelector" (dict "matchLabels" .selector))) list
+      (include "redis-ha-2.1.0.merge" (list
+        (dict
+          "maxSkew" (max 1 (.spread.maxSkew | toString | atoi))
+          "topologyKey" (.spread.topologyKey | default "topology.kubernetes.io/zone")
+          "whenUnsatisfiable" (.spread.whenUnsatisfiable | default "ScheduleAnyway")
+          "labelSelector" (dict "matchLabels" .selector))
+        (ternary (dict "matchLabelKeys" (.spread.matchLabelKeys | default list)) dict (not (empty .spread.matchLabelKeys)))
+        (ternary (dict "nodeTaintsPolicy" (.spread.nodeTaintsPolicy | default "")) dict (not (empty .spread.nodeTaintsPolicy)))) | fromJson))
+      list
       (not (empty .spread.enabled)) | toJson }}
 {{- end }}
 

@@ -6,8 +6,15 @@
 # shellcheck disable=SC2034
 NAMESPACE={{ include "redis-ha-2.1.0.shellWord" .derived.names.namespace }}
 FULL_NAME={{ include "redis-ha-2.1.0.shellWord" .derived.names.full }}
+STATEFUL_SET={{ include "redis-ha-2.1.0.shellWord" .derived.names.server }}
 REPLICAS={{ .derived.replicas }}
 BY_NAME={{ include "redis-ha-2.1.0.shellWord" (toString .derived.sentinel.speaksHostnames) }}
+{{- if .Values.announceServices.headless }}
+HEADLESS=true
+{{- end }}
+{{- if contains "Dual" (.Values.ipFamilyPolicy | default "") }}
+DUAL_STACK=true
+{{- end }}
 TLS_CA={{ if .derived.hasTls }}{{ include "redis-ha-2.1.0.shellWord" .derived.tls.ca }}{{ end }}
 TLS_CERT={{ if .derived.hasTls }}{{ include "redis-ha-2.1.0.shellWord" .derived.tls.cert }}{{ end }}
 TLS_KEY={{ if .derived.hasTls }}{{ include "redis-ha-2.1.0.shellWord" .derived.tls.key }}{{ end }}

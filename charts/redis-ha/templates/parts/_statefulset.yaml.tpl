@@ -8,7 +8,7 @@
 {{- end }}
 
 {{- define "redis-ha-2.1.0.statefulset.data" }}
-            - name: data
+            - name: {{ .derived.names.dataVolume | quote }}
               mountPath: /data
             {{- if .Values.configInMemory }}
             - name: conf
@@ -39,7 +39,14 @@
 {{- end }}
 
 {{- define "redis-ha-2.1.0.statefulset.isCustom" }}
-  {{- not (empty (or .given.customCommand .given.customArgs .server.hasCustomConfig (contains "/" (join " " .server.configLines)))) }}
+  {{- not (empty (or
+      .given.customCommand
+      .given.customArgs
+      .given.livenessProbe.override
+      .given.readinessProbe.override
+      .given.startupProbe.override
+      .server.hasCustomConfig
+      (contains "/" (join " " .server.configLines)))) }}
 {{- end }}
 
 {{- define "redis-ha-2.1.0.statefulset.health" }}
@@ -56,4 +63,52 @@
             {{- range $item := .of }}
             - {{- include "redis-ha-2.1.0.yaml" $item | nindent 14 }}
             {{- end }}
+{{- end }}
+
+{{- define "redis-ha-2.1.0.statefulset.guard" }}
+        - name: split-brain-fix
+          {{- include "redis-ha-2.1.0.lib.image.in.statefulset" (dict "of" .Values.image "Values" .Values) }}
+          command: [sh]
+          args: [/readonly-config/fix-split-brain.sh]
+          env:
+            {{- include "redis-ha-2.1.0.lib.podNamespace" . }}
+            {{- include "redis-ha-2.1.0.lib.sentinelIds" . }}
+            {{- include "redis-ha-2.1.0.lib.passwords" . }}
+            - name: SENTINEL_MILLICORES
+              valueFrom:
+                resourceFieldRef:
+                  containerName: sentinel
+                  resource: limits.cpu
+                  divisor: 1m
+            {{- if .Values.redis.availabilityZone.enabled }}
+            - name: POD_ZONE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['topology.kubernetes.io/zone']
+            {{- end }}
+          {{- if .Values.splitBrainDetection.livenessProbe }}
+          livenessProbe: {{- include "redis-ha-2.1.0.yaml" .Values.splitBrainDetection.livenessProbe | nindent 12 }}
+          {{- end }}
+          {{- if and .Values.redis.readinessProbe.override (not (include "redis-ha-2.1.0.checks-lib.hasOwnGuardProbe" . | eq "true")) }}
+          readinessProbe: {{- include "redis-ha-2.1.0.yaml" (include "redis-ha-2.1.0.merge" (list
+              (.Values.splitBrainDetection.readinessProbe | default dict)
+              (dict "exec" (dict "command" (list "test" "-e" "/data/conf/ready")))) | fromJson) | nindent 12 }}
+          {{- else if .Values.splitBrainDetection.readinessProbe }}
+          readinessProbe: {{- include "redis-ha-2.1.0.yaml" .Values.splitBrainDetection.readinessProbe | nindent 12 }}
+          {{- end }}
+          {{- if .Values.splitBrainDetection.startupProbe }}
+          startupProbe: {{- include "redis-ha-2.1.0.yaml" .Values.splitBrainDetection.startupProbe | nindent 12 }}
+          {{- end }}
+          resources: {{- include "redis-ha-2.1.0.yaml" (.Values.splitBrainDetection.resources | default dict) | nindent 12 }}
+          {{- include "redis-ha-2.1.0.lib.securityContext" (dict
+              "of" .pods
+              "custom" (not (empty (or
+                (not (kindIs "invalid" .Values.splitBrainDetection.livenessProbe))
+                (not (kindIs "invalid" .Values.splitBrainDetection.readinessProbe))
+                .Values.splitBrainDetection.startupProbe)))
+              "Values" .Values) }}
+          volumeMounts:
+            {{- include "redis-ha-2.1.0.statefulset.config" . }}
+            {{- include "redis-ha-2.1.0.statefulset.data" . }}
+            {{- include "redis-ha-2.1.0.statefulset.secrets" . }}
 {{- end }}

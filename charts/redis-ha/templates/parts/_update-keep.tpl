@@ -10,9 +10,37 @@
       "key" .key
       "value" .value
       "note" (printf "%v%v. Add it to your values." (ternary
-        (printf "%v is %v, as in the installed release, because " .key (toString .value))
-        (printf "keeping %v=%v%v, since " .key (toString .value) .of) .found.byHelm) .reason)
+        (printf "%v is %v, as in the installed release, because " .key (list .value | join ""))
+        (printf "keeping %v=%v%v, since " .key (list .value | join "") .of) .found.byHelm) .reason)
       "found" .found) }}
+{{- end }}
+
+{{- define "redis-ha-2.1.0.update-keep.keep.in.update-keep" }}
+  {{- include "redis-ha-2.1.0.update-keep.keepWithNote" (dict
+      "key" .key
+      "value" .value
+      "note" (printf "%v%v. Add it to your values." (ternary
+        (printf "%v is %v, as in the installed release, because " .key (.value | default ""))
+        (printf "keeping %v=%v%v, since " .key (.value | default "") .of) .found.byHelm) .reason)
+      "found" .found) }}
+{{- end }}
+
+{{- define "redis-ha-2.1.0.update-keep.keepImage" }}
+  {{- $installed := last (splitList "/" (index .found.images .container | default "" | default "")) }}
+  {{- $name := printf "%v:" (last (splitList "/" (.wanted.repository | default ""))) }}
+  {{- $tag := trimPrefix $name $installed }}
+  {{- if and
+      (hasPrefix $name $installed)
+      (gt (include "redis-ha-2.1.0.checks-lib.rankOf" (dict "tag" (.wanted.tag | default "")) | atoi) 0)
+      (gt (include "redis-ha-2.1.0.checks-lib.rankOf" (dict "tag" $tag) | atoi)
+        (include "redis-ha-2.1.0.checks-lib.rankOf" (dict "tag" (.wanted.tag | default "")) | atoi)) }}
+    {{- include "redis-ha-2.1.0.update-keep.keep.in.update-keep" (dict
+        "key" .key
+        "value" $tag
+        "reason" (printf "the default %v is an older %v" (.wanted.tag | default "") .program)
+        "of" ""
+        "found" .found) }}
+  {{- end }}
 {{- end }}
 
 {{- define "redis-ha-2.1.0.update-keep" }}
@@ -49,6 +77,24 @@
         "value" $otherKind
         "reason" "the Sentinels know each other by their ids"
         "of" $ofMembers
+        "found" .found) }}
+  {{- end }}
+{{ else if eq .keepStage "image" }}
+  {{- include "redis-ha-2.1.0.update-keep.keepImage" (dict "key" "image.tag" "container" "redis" "wanted" .Values.image "program" "server" "found" .found) }}
+{{ else if and (eq .keepStage "proxyImage") .Values.haproxy.enabled }}
+  {{- include "redis-ha-2.1.0.update-keep.keepImage" (dict
+      "key" "haproxy.image.tag"
+      "container" "haproxy"
+      "wanted" .Values.haproxy.image
+      "program" "HAProxy"
+      "found" .found) }}
+{{ else if eq .keepStage "headless" }}
+  {{- if and (eq (list .found.announce.clusterIP | join "") "None") (not .Values.announceServices.headless) }}
+    {{- include "redis-ha-2.1.0.update-keep.keep" (dict
+        "key" "announceServices.headless"
+        "value" true
+        "reason" "Kubernetes cannot give a headless Service an address"
+        "of" ""
         "found" .found) }}
   {{- end }}
 {{ else if and (eq .keepStage "proxy") .derived.hasHaproxy (not .found.hasProxies) }}

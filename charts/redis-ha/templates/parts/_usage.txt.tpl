@@ -53,5 +53,5 @@ Try it by asking a Sentinel for the master:
 {{ $runbook := ternary .derived.runbookUrl "docs/runbook.md" (ne .derived.runbookUrl "") }}
 Read on{{ if eq .derived.runbookUrl "" }} in redisha's repository{{ end }}:
   {{ replace "runbook.md" "operate.md" $runbook }}   to monitor, change or remove the release
-  {{ $runbook }}   when something is wrong, with NS={{ .names.namespace }} and NAME={{ .names.full }}
+  {{ $runbook }}   when something is wrong, with {{ .names.inRunbook }}
 {{- end }}

@@ -78,11 +78,11 @@
       (include "redis-ha-2.1.0.writable.onEvery" (dict "masters" .masters "condition" (printf "%v or %v" $unchecked $unheard)))
       $someProxyRoutes)
     "derived" .derived) }}
-{{ if not (kindIs "invalid" .Values.haproxy.maxconn) }}
+{{ if ne .derived.haproxy.maxClients 0 }}
     {{- $clients := printf "max by (pod, proxy) (haproxy_frontend_current_sessions{%v,proxy=~\"ft_redis_(master|slave)\"})" $proxies }}
 {{- include "redis-ha-2.1.0.writable.blocked" (dict
     "cause" "maxconn"
-    "expr" (printf "(sum by (pod) (%v) + 1) * 100 / 99 >= %v" $clients (toString .Values.haproxy.maxconn))
+    "expr" (printf "(sum by (pod) (%v) + 1) * 100 / 99 >= %v" $clients (toString .derived.haproxy.maxClients))
     "derived" .derived) }}
   {{- end }}
   {{- if .derived.haproxy.hasTls }}

@@ -59,9 +59,7 @@ final class WatchedPod implements StagePod {
 
     @Override
     public String announceAddress() {
-        return release.announceService(name())
-                .map(service -> service.at("spec", "clusterIP").textOrEmpty())
-                .orElse(now.address());
+        return release.announcedAddress(now);
     }
 
     @Override

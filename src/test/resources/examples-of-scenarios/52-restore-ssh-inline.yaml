@@ -17,6 +17,7 @@ data:
     # shellcheck disable=SC2034
     NAMESPACE=NAMESPACE
     FULL_NAME=RELEASE-redis-ha
+    STATEFUL_SET=RELEASE-redis-ha-server
     REPLICAS=3
     BY_NAME=false
     TLS_CA=
@@ -64,6 +65,7 @@ data:
   sentinel_prestop.sh: the script
   sentinel_start.sh: the script
   adopted_hand_over.sh: the script
+  adopted_restart.sh: the script
 ---
 # Source: redisha/scripts.yaml
 apiVersion: v1
@@ -234,6 +236,7 @@ data:
     # shellcheck disable=SC2034
     NAMESPACE=NAMESPACE
     FULL_NAME=RELEASE-redis-ha
+    STATEFUL_SET=RELEASE-redis-ha-server
     REPLICAS=3
     BY_NAME=false
     TLS_CA=
@@ -271,6 +274,7 @@ data:
   init.sh: the script
   fix-split-brain.sh: the script
   trigger-failover-if-master.sh: the script
+  redis-start.sh: the script
   adopted_member.sh: the script
 ---
 # Source: redisha/role.yaml
@@ -978,6 +982,12 @@ spec:
           mountPath: /data
         - name: health
           mountPath: /health
+        lifecycle:
+          preStop:
+            exec:
+              command:
+              - /bin/sh
+              - /health/sentinel_prestop.sh
       - name: split-brain-fix
         image: public.ecr.aws/docker/library/redis:8.8.6-alpine
         imagePullPolicy: IfNotPresent

@@ -21,6 +21,7 @@ data:
     # shellcheck disable=SC2034
     NAMESPACE=observability
     FULL_NAME=metrics-redis-ha
+    STATEFUL_SET=metrics-redis-ha-server
     REPLICAS=3
     BY_NAME=false
     TLS_CA=
@@ -68,6 +69,7 @@ data:
   sentinel_prestop.sh: the script
   sentinel_start.sh: the script
   adopted_hand_over.sh: the script
+  adopted_restart.sh: the script
 ---
 # Source: redisha/scripts.yaml
 apiVersion: v1
@@ -359,6 +361,7 @@ data:
     # shellcheck disable=SC2034
     NAMESPACE=observability
     FULL_NAME=metrics-redis-ha
+    STATEFUL_SET=metrics-redis-ha-server
     REPLICAS=3
     BY_NAME=false
     TLS_CA=
@@ -644,6 +647,7 @@ data:
   init.sh: the script
   fix-split-brain.sh: the script
   trigger-failover-if-master.sh: the script
+  redis-start.sh: the script
   adopted_member.sh: the script
   haproxy_init.sh: the script
 ---

@@ -21,6 +21,7 @@ data:
     # shellcheck disable=SC2034
     NAMESPACE=shop
     FULL_NAME=cache-redis-ha
+    STATEFUL_SET=cache-redis-ha-server
     REPLICAS=3
     BY_NAME=false
     TLS_CA=/tls-certs/ca.crt
@@ -68,6 +69,7 @@ data:
   sentinel_prestop.sh: the script
   sentinel_start.sh: the script
   adopted_hand_over.sh: the script
+  adopted_restart.sh: the script
 ---
 # Source: redisha/scripts.yaml
 apiVersion: v1
@@ -724,6 +726,7 @@ data:
     # shellcheck disable=SC2034
     NAMESPACE=shop
     FULL_NAME=cache-redis-ha
+    STATEFUL_SET=cache-redis-ha-server
     REPLICAS=3
     BY_NAME=false
     TLS_CA=/tls-certs/ca.crt
@@ -1038,6 +1041,7 @@ data:
   init.sh: the script
   fix-split-brain.sh: the script
   trigger-failover-if-master.sh: the script
+  redis-start.sh: the script
   adopted_member.sh: the script
   haproxy_init.sh: the script
 ---

@@ -21,6 +21,7 @@ data:
     # shellcheck disable=SC2034
     NAMESPACE=default
     FULL_NAME=redis-ha
+    STATEFUL_SET=redis-ha-server
     REPLICAS=3
     BY_NAME=false
     TLS_CA=
@@ -68,6 +69,7 @@ data:
   sentinel_prestop.sh: the script
   sentinel_start.sh: the script
   adopted_hand_over.sh: the script
+  adopted_restart.sh: the script
 ---
 # Source: redisha/scripts.yaml
 apiVersion: v1
@@ -358,6 +360,7 @@ data:
     # shellcheck disable=SC2034
     NAMESPACE=default
     FULL_NAME=redis-ha
+    STATEFUL_SET=redis-ha-server
     REPLICAS=3
     BY_NAME=false
     TLS_CA=
@@ -634,6 +637,7 @@ data:
   init.sh: the script
   fix-split-brain.sh: the script
   trigger-failover-if-master.sh: the script
+  redis-start.sh: the script
   adopted_member.sh: the script
   haproxy_init.sh: the script
 ---

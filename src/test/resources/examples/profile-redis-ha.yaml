@@ -17,6 +17,7 @@ data:
     # shellcheck disable=SC2034
     NAMESPACE=default
     FULL_NAME=redis-ha
+    STATEFUL_SET=redis-ha-server
     REPLICAS=3
     BY_NAME=false
     TLS_CA=
@@ -64,6 +65,7 @@ data:
   sentinel_prestop.sh: the script
   sentinel_start.sh: the script
   adopted_hand_over.sh: the script
+  adopted_restart.sh: the script
 ---
 # Source: redisha/scripts.yaml
 apiVersion: v1
@@ -220,6 +222,7 @@ data:
     # shellcheck disable=SC2034
     NAMESPACE=default
     FULL_NAME=redis-ha
+    STATEFUL_SET=redis-ha-server
     REPLICAS=3
     BY_NAME=false
     TLS_CA=
@@ -257,6 +260,7 @@ data:
   init.sh: the script
   fix-split-brain.sh: the script
   trigger-failover-if-master.sh: the script
+  redis-start.sh: the script
   adopted_member.sh: the script
 ---
 # Source: redisha/role.yaml
@@ -628,6 +632,12 @@ spec:
           mountPath: /data
         - name: health
           mountPath: /health
+        lifecycle:
+          preStop:
+            exec:
+              command:
+              - /bin/sh
+              - /health/sentinel_prestop.sh
       - name: split-brain-fix
         image: public.ecr.aws/docker/library/redis:8.8.6-alpine
         imagePullPolicy: IfNotPresent

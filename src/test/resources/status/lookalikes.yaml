@@ -61,3 +61,6 @@ members-differ, in a setting that the guard of the master holds:
   Answers/redis-ha-server-0 config: {min-replicas-max-lag: 10}
   Answers/redis-ha-server-0 files: {conf/held-min-replicas-max-lag: 'yes'}
   Answers/redis-ha-server-1 config: {min-replicas-max-lag: 0}
+announce-changed, a member that goes by the second address of its Service:
+  Service/redis-ha-announce-2 spec.clusterIPs: [10.2.0.2, 'fd00::2']
+  Answers/redis-ha-server-2 config.replica-announce-ip: 'fd00::2'

@@ -5,7 +5,7 @@
 watch_addresses() {
     local before
     while :; do
-        if [ -e /data/conf/ready ]; then sleep "$INTERVAL"; else sleep 2; fi
+        if [ -e /data/conf/ready ] && ! has_pod_addresses; then sleep "$INTERVAL"; else sleep 2; fi
         before=$(first_line /data/conf/addresses)
         note_addresses address_of
         if [ "$(first_line /data/conf/addresses)" != "$before" ]; then wake_guard; fi
@@ -19,9 +19,12 @@ present() {
 
 
 
+
 follow_addresses() {
     local view named master followed
     if [ ! -e /data/conf/moved ]; then return 0; fi
+
+    if has_pod_addresses && [ "$(redis_state)" != absent ]; then return 0; fi
     ADDRESS=$(own_address)
     followed=$(survey_redis "$OWN" "$ADDRESS" | pick follows)
     if [ "$(present "$followed")" != "$followed" ]; then
@@ -35,6 +38,8 @@ follow_addresses() {
     if [ "$master" = "$named" ] && [ "$(cat /data/conf/moved)" = followed ]; then return; fi
 
     echo followed >/data/conf/moved
+
+    if has_pod_addresses && [ "$master" = "$named" ] && [ "$(echo "$view" | pick master vote)" = up ]; then return; fi
     echo "An announce Service has a new address; Sentinel restarts with $master as the master"
     name_master "$master" "$(echo "$view" | pick epoch vote)"
 }

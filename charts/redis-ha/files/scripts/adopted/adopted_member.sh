@@ -17,7 +17,11 @@ if [ -e /readonly-config/redisha.sh ]; then fail "The ConfigMap $FULL_NAME-scrip
 
 read -r POD </proc/sys/kernel/hostname
 OWN=$FULL_NAME-announce-${POD##*-}.${POD_NAMESPACE:-$NAMESPACE}.svc
-if [ "$BY_NAME" = false ]; then OWN=$(getent ahosts "${OWN%%.*}" | awk 'NR == 1 { print $1 }'); fi
+if [ "$BY_NAME" = false ]; then
+
+    OWN=$(getent ahosts "${OWN%%.*}" | awk '!found || $1 ~ /:/ { found = $1 } END { print found }')
+    if [ -n "${HEADLESS-}" ] && ! getent ahosts "$POD" | cut -d ' ' -f 1 | grep -qxF "$OWN"; then OWN=; fi
+fi
 
 
 ask() (
@@ -31,10 +35,15 @@ ask() (
 )
 
 
+ask_sentinel() {
+    ask "${SENTINELAUTH-}" "$SENTINEL_TLS" "$SENTINEL_PORT" "$1" sentinel "$2" "$GROUP" | head -n 1
+}
+
+
 find_master() {
     local master branch
     if [ "$REPLICAS" -eq 1 ]; then echo "$OWN"; return; fi
-    master=$(ask "${SENTINELAUTH-}" "$SENTINEL_TLS" "$SENTINEL_PORT" "$FULL_NAME" sentinel get-master-addr-by-name "$GROUP" | head -n 1)
+    master=$(ask_sentinel "$FULL_NAME" get-master-addr-by-name)
     branch=$(cut -d, -f1 /data/data-set 2>/dev/null || true)
     case $(printf '%s\n' role 'config get proc-title-template' | ask "${AUTH-}" "$REDIS_TLS" "$REDIS_PORT" "$master") in
         master*"history=$branch"*) ;;
@@ -43,6 +52,23 @@ find_master() {
         *) return 1 ;;
     esac
     [ "$master" != "$OWN" ] && echo "$master"
+}
+
+
+
+step_down() {
+    local index=0 votes=1 voter='' before named
+    before=$(sed -n 's/^sentinel announce-ip //p' /data/conf/sentinel.conf 2>/dev/null | tr -d '"')
+    while [ $index -lt "$REPLICAS" ]; do
+        named=$(ask_sentinel "$FULL_NAME-announce-$index" get-master-addr-by-name)
+        case $named in
+            '') ;;
+            "$OWN" | "$before") votes=$((votes + 1)) voter=$FULL_NAME-announce-$index ;;
+            *) return 0 ;;
+        esac
+        index=$((index + 1))
+    done
+    if [ $votes -gt $((REPLICAS / 2)) ]; then echo "Asked $voter to replace this pod as the master: $(ask_sentinel "$voter" failover)"; fi
 }
 
 
@@ -56,17 +82,20 @@ with_login() {
 }
 
 configure_redis() {
-    local help="Finish the update or roll it back. Its data stays as it is."
+    local help="Finish the update or roll it back. Its data stays as it is." rounds=0
     if [ -z "$OWN" ]; then fail "The announce Service of this pod does not resolve."; fi
     if grep -qs '^HAS_ACCOUNT=true' /readonly-config/secret_settings.sh; then fail "This pod cannot create its users. $help"; fi
     until MASTER=$(find_master); do
         echo "This pod is of DandyDeveloper's chart, and waits for a master with its data. If none comes: $help"
         sleep 2
+
+        if [ $(((rounds += 1) % 15)) = 0 ] && [ -z "$(ask "${AUTH-}" "$REDIS_TLS" "$REDIS_PORT" localhost ping)" ]; then step_down; fi
     done
     {
         with_login /readonly-config/redis.conf "requirepass:${AUTH-}" "masterauth:${AUTH-}"
         printf '%s\n' "replica-announce-ip $OWN" "replica-announce-port $REPLICATION_PORT"
         if [ "$MASTER" != "$OWN" ]; then echo "replicaof $MASTER $REPLICATION_PORT"; fi
+        if [ -n "${POD_ZONE-}" ]; then echo "availability-zone $POD_ZONE"; fi
         case $NEVER_MASTER in *" ${POD##*-} "*) echo 'replica-priority 0' ;; esac
     } >$CONF.new
     mv $CONF.new $CONF

@@ -11,7 +11,7 @@ edits="s/feature(LUA)/feature(NONE)/; s/[.]${NAMESPACE}[.]svc/.$namespace.svc/g;
 index=$REPLICAS
 while index=$((index - 1)) && [ $index -ge 0 ]; do
     address=$FULL_NAME-announce-$index.$namespace.svc
-    if [ "$BY_NAME" = false ]; then address=$(getent ahosts "$address$domain" | awk 'NR == 1 { print $1 }'); fi
+    if [ "$BY_NAME" = false ]; then address=$(getent ahosts "$address$domain" | awk '!found || $1 ~ /:/ { found = $1 } END { print found }'); fi
     edits="$edits; s/REPLACE_ANNOUNCE$index/${address:?}/g"
 done
 if [ -n "$REDIS_TLS$JOIN_TLS$SENTINEL_TLS" ]; then (umask 077 && awk 1 "$TLS_CERT" "$TLS_KEY" | tee /data/front.pem >/data/client.pem); fi

@@ -72,7 +72,7 @@ cluster_domain() {
 
 look_up() {
     local name="$FULL_NAME-announce-$1.$OWN_NAMESPACE.svc${DOMAIN:+${DOMAIN%.}.}"
-    timeout 3 getent ahosts "$name" | awk 'NR == 1 { print $1 }'
+    timeout 3 getent ahosts "$name" | awk '!found || $1 ~ /:/ { found = $1 } END { print found }'
 }
 
 

@@ -28,7 +28,7 @@ pick() {
 
 
 with_names() {
-    awk -v pod="$FULL_NAME-server-" '
+    awk -v pod="$STATEFUL_SET-" '
         NR == FNR { sub(/[.].*/, "", $1); sub(/.*-/, pod, $1); name[$2] = $1; next }
         {
             for (i = 1; i <= NF; i++) {

@@ -28,6 +28,11 @@ set_members() {
 }
 set_members
 
+
+has_pod_addresses() {
+    [ -n "${HEADLESS-}" ] && [ "$BY_NAME" = false ]
+}
+
 is_read_only() {
     case $NEVER_MASTER in *" $INDEX "*) true ;; *) false ;; esac
 }
@@ -40,18 +45,26 @@ host_of() {
 
 
 address_of() {
-    local found
     if [ "$BY_NAME" = true ]; then
         echo "$1"
     else
-        { timeout 10 getent ahosts "$1$ABSOLUTE" | if read -r found _; then echo "$found"; fi; } 2>/dev/null
+        { timeout 10 getent ahosts "$1$ABSOLUTE" | awk '!found || $1 ~ /:/ { found = $1 } END { print found }' | if_current "$1"; } 2>/dev/null
     fi
 }
 
 
+if_current() {
+    local found
+    read -r found
+    if [ -z "$found" ]; then return 0; fi
+    if ! has_pod_addresses || [ "$1" != "$OWN" ] || getent ahosts "$POD" | cut -d ' ' -f 1 | grep -qxF "$found"; then echo "$found"; fi
+}
+
+
+
 first_address() {
     local found=
-    if [ "$BY_NAME" = false ]; then found=$(env | sed -n "s/^$(echo "$1" | tr 'a-z-' 'A-Z_')_SERVICE_HOST=//p"); fi
+    if [ "$BY_NAME" = false ] && [ -z "${DUAL_STACK-}" ]; then found=$(env | sed -n "s/^$(echo "$1" | tr 'a-z-' 'A-Z_')_SERVICE_HOST=//p"); fi
     if [ -n "$found" ]; then echo "$found"; else address_of "$1"; fi
 }
 

@@ -25,6 +25,8 @@ END {
     else if (name != "" && limited && !("announce-ip" in value) && !index(user, "@" release)) other = " is=another"
     else other = other_identity(value["announce-ip"] "")
 
+    if (other == "" && name != "" && user && !index(user, "@" release)) other = " is=another"
+
     if (index(user, "@" release) && member_at(value["announce-ip"] "") ~ /^[?]?$/) other = ""
     if (other != "") { print "unheard", member other; exit }
     if (!("config-epoch" in value) || last !~ /^[0-9]+$/ || master !~ /[.:]/) {

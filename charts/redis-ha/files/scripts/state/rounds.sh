@@ -61,6 +61,6 @@ all_pods() {
     local name short
     for name in $MEMBERS; do
         short=${name%%.*}
-        printf '%s ' "$FULL_NAME-server-${short##*-}"
+        printf '%s ' "$STATEFUL_SET-${short##*-}"
     done
 }

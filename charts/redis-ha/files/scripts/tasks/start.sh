@@ -140,6 +140,7 @@ write_config() {
 
         echo 'rdb-del-sync-files yes'
         server_config redis
+        if [ -n "${POD_ZONE-}" ]; then echo "availability-zone $POD_ZONE"; fi
         own_settings
         first_settings $phase
         gate_users | sed 's/^/user /'

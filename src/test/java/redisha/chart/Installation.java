@@ -35,7 +35,7 @@ import tools.jackson.databind.node.ObjectNode;
  * A chart in a folder, and what the real Helm makes of it. The library leaves out hooks, so the test pods are called
  * something else here.
  */
-final class Installation {
+public final class Installation {
     private static final String HOOK = "helm.sh/hook";
     private static final String WARNINGS = "redisha.dev/warnings";
     private static final String GUESSES = "redisha.dev/notes";
@@ -58,7 +58,7 @@ final class Installation {
     }
 
     /** @param folder of a chart that is already written */
-    Installation(Path folder) {
+    public Installation(Path folder) {
         this.folder = folder;
     }
 
@@ -95,7 +95,7 @@ final class Installation {
         return template(release, "prod", files);
     }
 
-    private Map<String, Object> template(String release, String namespace, List<Path> files) {
+    public Map<String, Object> template(String release, String namespace, List<Path> files) {
         Map<String, Object> objects = new TreeMap<>();
         for (Tree document :
                 YamlReader.read("helm", helm(release, namespace, files).replace("was/hook", HOOK))) {
@@ -145,7 +145,7 @@ final class Installation {
      * Takes each rendering for an upgrade in this cluster, with the notes of {@link #withNotes}. The library lets only an install choose
      * its cluster, and returns only its notes. So one more template makes it an upgrade, and the notes print all objects.
      */
-    Installation upgradingIn(MockCluster given) throws IOException {
+    public Installation upgradingIn(MockCluster given) throws IOException {
         cluster = given;
         Path templates = folder.resolve("templates");
         Files.move(templates.resolve("NOTES.txt"), templates.resolve("_notes.txt"));
@@ -161,7 +161,7 @@ final class Installation {
     }
 
     /** Makes these the only objects of the cluster, in the namespace prod. */
-    void finds(Collection<?> objects) {
+    public void finds(Collection<?> objects) {
         cluster.reset(
                 "prod",
                 objects.stream()

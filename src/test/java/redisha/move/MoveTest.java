@@ -447,12 +447,12 @@ class MoveTest {
         move.old.ask("MOVE written 9");
         move.old.ask("CONFIG SET min-replicas-to-write 1000");
         move.cluster.put(
-                "--- {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data-cache-redis-ha-server-0}, status: {phase: Bound}}");
+                "--- {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: store-cache-redis-ha-0}, status: {phase: Bound}}");
 
-        assertThat(
-                        move.expect(
-                                2,
-                                "--set auth=true,redisPassword=new,replicas=2,redis.config.databases=2,redis.config.maxmemory=1k"))
+        assertThat(move.expect(
+                        2,
+                        "--set auth=true,redisPassword=new,replicas=2,redis.config.databases=2,redis.config.maxmemory=1k"
+                                + ",statefulSetSuffix=,dataVolumeOverride=store"))
                 .contains(
                         "it has no password",
                         "Set replicas: 3",

@@ -102,6 +102,61 @@ class AdoptedChecksTest extends MemberChecks {
         assertThat(members.role(1)).isEqualTo("slave of " + members.address(0));
     }
 
+    @Test
+    void a_master_that_has_crashed_stays_down_until_its_replica_has_taken_over() throws IOException {
+        startPair(2);
+        crashMaster();
+        assertThat(restartRedis())
+                .contains("waits until a replica has taken over")
+                .doesNotContain("redis-server");
+        tell(0, "REPLICAOF NO ONE");
+        startSentinels(0);
+
+        assertThat(restartRedis()).contains("redis-server with its.conf");
+
+        assertThat(file(1, "conf/redis.conf")).content().contains("replicaof " + members.address(0) + " " + port());
+    }
+
+    @Test
+    void a_replica_starts_at_once_and_so_does_a_master_that_nobody_can_replace() throws IOException {
+        startPair(2);
+        crashMaster();
+        write(file(1, "conf/redis.conf"), "slaveof 127.0.0.99 1\n");
+        assertThat(restartRedis()).startsWith("redis-server");
+        write(file(1, "conf/redis.conf"), "");
+        tell(0, "CONFIG SET replica-priority 0");
+
+        assertThat(restartRedis()).startsWith("redis-server");
+    }
+
+    @Test
+    void a_master_that_starts_again_asks_for_its_failover_if_only_its_own_sentinel_is_missing() throws IOException {
+        pods(3, "{}");
+        startSentinels(1);
+        members.kill("sentinel", 1);
+        AdoptedPodsTest.seeUpdate(members, 1);
+        before(1, "redis-cli", "case $* in *' sentinel failover '*) echo OK; exit ;; esac");
+        String thirtySeconds = "#!/bin/sh\necho >>/data/naps; [ $(grep -c '' /data/naps) -le 15 ] || { rm /data/naps; exit 1; }\n";
+        Members.executable(members.home(1).resolve("bin/sleep"), members.local(1, thirtySeconds));
+        assertThat(members.run(1, "readonly-config/init.sh").output()).contains("Asked cache-announce-0 to replace");
+        members.kill("sentinel", 0);
+
+        assertThat(members.run(1, "readonly-config/init.sh").output()).contains(WAITING).doesNotContain("Asked");
+    }
+
+    private void crashMaster() throws IOException {
+        members.kill("redis", 1);
+        AdoptedPodsTest.seeUpdate(members, 1);
+        write(file(1, "conf/redis.conf"), "");
+    }
+
+    /** The container of member 1, until it would wait or become Redis. */
+    private String restartRedis() throws IOException {
+        Members.executable(members.home(1).resolve("bin/sleep"), "#!/bin/sh\nexit 1\n");
+        Members.executable(members.home(1).resolve("bin/redis-server"), "#!/bin/sh\necho redis-server with $1\n");
+        return members.runText(1, "sh /readonly-config/redis-start.sh its.conf").output();
+    }
+
     private void startMaster() throws IOException {
         pods(2, "{}");
         startSentinels(0);

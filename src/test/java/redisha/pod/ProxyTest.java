@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -550,6 +551,27 @@ class ProxyTest {
             assertThat(Files.readString(members.data(0).resolve("haproxy.cfg")))
                     .contains(
                             "127.0.0.1 127.0.0.110 127.0.0.111 cache-announce-1.prod.svc.test:6379 $9\\r\\n127.0.0.1\\r\\n");
+        }
+    }
+
+    @Test
+    void a_client_beyond_the_limit_of_a_member_waits_for_a_free_place() throws Exception {
+        values.with("{replicas: 1, auth: false, haproxy: {backendMaxConn: 1, timeout: {queue: 10m}}}");
+        try (Members members = new Members(folder, values, Shell.DASH)) {
+            members.startAll();
+            Proxy proxy = members.proxy();
+            Await.seen("OK", () -> proxy.ask("SET", "key", "value"));
+            try (Socket second = new Socket()) {
+                try (Wire first = new Wire("127.0.0.1", proxy.port())) {
+                    assertThat(first.send("PING")).isEqualTo("PONG");
+                    second.connect(new InetSocketAddress("127.0.0.1", proxy.port()));
+                    second.getOutputStream().write("SET key second\r\n".getBytes(UTF_8));
+                    Await.containing("2 of", () -> proxy.page("/clients"));
+                    assertThat(first.send("GET", "key")).isEqualTo("value");
+                }
+
+                assertThat(second.getInputStream().readNBytes(3)).asString().isEqualTo("+OK");
+            }
         }
     }
 

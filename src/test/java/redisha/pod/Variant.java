@@ -18,6 +18,11 @@ enum Variant {
     BOTH_PORTS("{redis: {tlsPort: 6385}, sentinel: {tlsPort: 26385}}"),
     IPV6("haproxy: {IPv6: {enabled: true}, metrics: {enabled: true}}"),
     HOST_NAMES("sentinel: {announceHostnames: true}"),
+    PROXY_LIMITS(
+            """
+            announceServices: {headless: true}
+            haproxy: {backendMaxConn: 5, timeout: {queue: 9s}, resolvers: {enabled: true}, globalConfig: "global\\n  maxconn 300"}
+            """),
     ONE_MEMBER("replicas: 1"),
     JOINING(
             "{auth: true, existingSecret: cache, join: {host: old.example}, redis: {tlsPort: 6385, tlsReplication: true}}"),

@@ -168,11 +168,11 @@ class PlatformValuesTest {
     @Test
     void claims_and_the_load_balancer_get_their_settings() {
         RenderResult rendered = render(
-                "persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}",
+                "persistentVolumeClaimRetentionPolicy: {enabled: true, whenScaled: Delete}",
                 "haproxy: {service: {type: LoadBalancer, loadBalancerClass: example.com/internal}}");
 
         assertThat(rendered.at(MEMBERS, "spec.persistentVolumeClaimRetentionPolicy"))
-                .isEqualTo(Map.of("whenScaled", "Delete"));
+                .isEqualTo(Map.of("whenDeleted", "Retain", "whenScaled", "Delete"));
         assertThat(rendered.at("Service/redis-ha-haproxy", "spec.loadBalancerClass"))
                 .isEqualTo("example.com/internal");
     }

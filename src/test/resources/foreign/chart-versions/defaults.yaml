@@ -261,3 +261,27 @@ between 4.14.0 and 4.17.8:
   haproxy: {image: {tag: 3.3.10-alpine}, service: {clusterIP: "", ipFamilyPolicy: "", ipFamilies: []}}
   sysctlImage: {tag: 1.38.0}
   exporter: {tag: v1.86.0}
+4.53.0:
+  image: {tag: 8.12.2-alpine}
+  statefulSetSuffix: server
+  dataVolumeOverride: ""
+  announceServices: {headless: false}
+  ipFamilyPolicy: ""
+  ipFamilies: []
+  haproxy:
+    image: {tag: 3.5.0-alpine}
+    timeout: {queue: ""}
+    backendMaxConn: ""
+    resolvers: {enabled: false, clusterDomain: cluster.local, preferFamily: ipv4, holdValid: 10s}
+    nodeSelector: {}
+    globalConfig: "~"
+  redis: {availabilityZone: {enabled: false}, livenessProbe: {override: {}}, readinessProbe: {override: {}}, startupProbe: {override: {}}}
+  sentinel:
+    livenessProbe: {override: {}}
+    readinessProbe: {override: {}}
+    startupProbe: {override: {}}
+    lifecycle: {preStop: {exec: {command: [/bin/sh, /health/sentinel_prestop.sh]}}}
+  topologySpreadConstraints: {matchLabelKeys: [], nodeTaintsPolicy: ""}
+  persistentVolumeClaimRetentionPolicy: {enabled: false, whenDeleted: Retain, whenScaled: Retain}
+  restore: {removeStaleTemporaryFiles: false}
+  splitBrainDetection: {masterlessWaitRounds: 12, masterlessConfirmations: 5, masterlessConfirmInterval: 5, promoteScanAttempts: 6, maxStaleMasterFailures: 3, startupProbe: {}}

@@ -1,0 +1,44 @@
+#!/bin/sh
+# Runs before Redis in a pod of DandyDeveloper's chart. The files of a master that has crashed may be older than its replicas, and
+# those would copy them. So it stays down until the Sentinels have promoted a replica, and then follows that one.
+# shellcheck source=/dev/null disable=SC3043
+set -eu
+export SCRIPTS=/health
+. /health/redisha.sh
+CONF=/data/conf/redis.conf
+
+# has_successor: whether another member is a master, or is a replica that has copied data and may be promoted.
+has_successor() {
+    local name
+    for name in $MEMBERS; do
+        if [ "$name" != "$OWN" ]; then redis_at "$name" info replication || true; fi
+    done | awk -F '[:\r]' '
+        $1 == "role" { has_copied = 1; found += $2 == "master" }
+        $1 == "master_link_down_since_seconds" { has_copied = $2 != -1 }
+        $1 == "slave_priority" { found += has_copied && $2 > 0 }
+        END { exit !found }'
+}
+
+# running_master: the first one that a Sentinel names.
+running_master() {
+    local name named
+    for name in $MEMBERS; do
+        named=$(sentinel_at "$(host_of "$name")" sentinel get-master-addr-by-name "$GROUP" | head -n 1)
+        if [ -n "$named" ] && [ "$(redis_at "$named" role | head -n 1)" = master ]; then
+            echo "$named"
+            return 0
+        fi
+    done
+    return 1
+}
+
+if grep -qE '^(replicaof|slaveof) ' $CONF; then exit 0; fi
+while has_successor; do
+    if master=$(running_master); then
+        echo "Redis was the master, and starts as a replica of $master."
+        printf '\n%s\n' "replicaof $master $REPLICATION_PORT" >>$CONF
+        exit 0
+    fi
+    echo "Redis was the master, and waits until a replica has taken over."
+    sleep 2
+done
