@@ -420,8 +420,8 @@ order-blocked:
   why: Kubernetes creates the next member only when this member is ready, but this member becomes ready only when there is a master.
     Waiting does not help. First bring the nodes of the other members back. Then replace this pod, which lets the other members start.
     The new pod has the data only if Redis saves the data to a PVC. If Redis does not, the command saves the data to a file instead of
-    deleting the pod. With DandyDeveloper's chart, member 0 becomes the master after the replacement, even if another member has newer
-    data.
+    deleting the pod. With DandyDeveloper's chart up to 4.53.0, member 0 can become the master after the replacement, even if another
+    member has newer data.
   explains: [no-master, failover, failover-stuck, no-quorum, changing, starting, not-ready, pods-missing, proxy-astray, no-writes]
   fix:
     - "{kubectl} delete pod {stored-pod}"

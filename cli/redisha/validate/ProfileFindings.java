@@ -72,7 +72,7 @@ public final class ProfileFindings {
                 Severity.INFO,
                 first.get().where(),
                 "",
-                "the profile redis-ha keeps defaults of DandyDeveloper's chart that redisha's rules advise against",
+                "the profile redis-ha keeps defaults of DandyDeveloper's chart 4.39.0 that redisha's rules advise against",
                 "--verbose lists them, each with the key to set.");
         // Programs take a cause for a file, and the profile is none.
         Stream<Finding> kept = report.findings().stream()

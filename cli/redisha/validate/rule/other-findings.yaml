@@ -236,7 +236,7 @@ values/null:
 values/profile:
   severity: info
   promise: The release has none of the weaker defaults that the profile redis-ha keeps.
-  why: The profile keeps the defaults of DandyDeveloper's chart, so that a switch changes little. Some of them make a failover slower.
+  why: The profile keeps the defaults of DandyDeveloper's chart 4.39.0, so that a switch changes little. Some of them make a failover slower.
   remedy: Give --verbose to list them, or --only with the name of a rule.
 
 values/secret:

@@ -24,7 +24,7 @@ members-scaled:
   severity: warning
   promise: A StatefulSet and its autoscaler keep the number of members that the release was rendered for. An overlay is checked only after kustomize build.
   why: >-
-    redisha and DandyDeveloper's chart render a Service and a Sentinel id for each member, and the quorum for all. A further
+    redisha and DandyDeveloper's chart 4.53.0 render a Service and a Sentinel id for each member, and the quorum for all. A further
     pod cannot start, and fewer than a majority elect no master (Redis documentation, Sentinel); both are errors.
   remedy: Remove the autoscaler or the patch, and change the number of members only with the value replicas.
 
@@ -939,6 +939,7 @@ haproxy-resolves-once:
     manual, resolvers).
   remedy: >-
     Add a resolvers section with parse-resolv-conf, and resolvers NAME init-addr last,libc,none to default-server.
+    DandyDeveloper's chart has haproxy.resolvers.enabled for that from 4.52.0 on.
   values: haproxy.customConfig
 
 haproxy-server-unknown:
@@ -956,6 +957,6 @@ haproxy-without-maxconn:
   why: >-
     Without it HAProxy sizes its tables by the limit of open files, which container runtimes set to about a billion,
     and is killed for using too much memory (haproxy#2121; HAProxy configuration manual, maxconn).
-  remedy: Write maxconn 4096 into the global section.
+  remedy: Write maxconn 4096 into the global section. DandyDeveloper's chart has haproxy.globalConfig for that from 4.43.0 on.
   remedyInValues: Write 4096.
   values: haproxy.maxconn
