@@ -105,12 +105,13 @@ class AdoptedChecksTest extends MemberChecks {
     @Test
     void a_master_that_has_crashed_stays_down_until_its_replica_has_taken_over() throws IOException {
         startPair(2);
+        startSentinels(0);
+        members.kill("sentinel", 1);
         crashMaster();
         assertThat(restartRedis())
                 .contains("waits until a replica has taken over")
                 .doesNotContain("redis-server");
         tell(0, "REPLICAOF NO ONE");
-        startSentinels(0);
 
         assertThat(restartRedis()).contains("redis-server with its.conf");
 
@@ -136,12 +137,15 @@ class AdoptedChecksTest extends MemberChecks {
         members.kill("sentinel", 1);
         AdoptedPodsTest.seeUpdate(members, 1);
         before(1, "redis-cli", "case $* in *' sentinel failover '*) echo OK; exit ;; esac");
-        String thirtySeconds = "#!/bin/sh\necho >>/data/naps; [ $(grep -c '' /data/naps) -le 15 ] || { rm /data/naps; exit 1; }\n";
+        String thirtySeconds =
+                "#!/bin/sh\necho >>/data/naps; [ $(grep -c '' /data/naps) -le 15 ] || { rm /data/naps; exit 1; }\n";
         Members.executable(members.home(1).resolve("bin/sleep"), members.local(1, thirtySeconds));
         assertThat(members.run(1, "readonly-config/init.sh").output()).contains("Asked cache-announce-0 to replace");
         members.kill("sentinel", 0);
 
-        assertThat(members.run(1, "readonly-config/init.sh").output()).contains(WAITING).doesNotContain("Asked");
+        assertThat(members.run(1, "readonly-config/init.sh").output())
+                .contains(WAITING)
+                .doesNotContain("Asked");
     }
 
     private void crashMaster() throws IOException {

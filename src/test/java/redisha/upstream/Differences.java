@@ -59,6 +59,8 @@ final class Differences {
             compareFiles(place, (String) theirs, (String) ours, found);
         } else if (theirs instanceof Map<?, ?> one && ours instanceof Map<?, ?> other) {
             keys(one, other).forEach(key -> compare(below(place, key), one.get(key), other.get(key), found));
+        } else if (theirs == null && ours instanceof Map<?, ?> && place.endsWith(".volumeMounts")) {
+            compare(place, Map.of(), ours, found);
         } else if (!Objects.equals(theirs, ours)) {
             report(place, shown(theirs) + " -> " + shown(ours), found);
         }
