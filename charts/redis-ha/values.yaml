@@ -842,9 +842,8 @@ haproxy:
     # on IPv4 only.
     enabled: true
 
-  # A section "global" of your own. It follows the generated one, so its
-  # settings win. Its maxconn replaces haproxy.maxconn. Expressions in {{ }} are
-  # filled in.
+  # A section "global" of your own. It follows the generated one. Its maxconn
+  # replaces haproxy.maxconn. Expressions in {{ }} are filled in.
   globalConfig: null
 
   # Lines added at the end of the generated haproxy.cfg, exactly as written.

@@ -1,19 +1,16 @@
 {{/*
 Every template begins with this. Once per chart, it completes .Values (_values.tpl) and adds .derived and the
-files of the ConfigMaps (_release.tpl) to the context. An upgrade also gets the StatefulSet that is .installed, keeps what must not change, and
-compares the values with it.
+files of the ConfigMaps (_release.tpl) to the context. It also looks up .installed, the StatefulSet, and .announce, the spec of its first
+Service. It keeps what of them must not change, and compares the values with them.
 */}}
 {{- define "redisha.prepare" }}
   {{- if not .derived }}
     {{- include "redisha.values" . }}
     {{- include "redisha.check.input" . }}
     {{- $_ := set . "kept" dict }}
-    {{- /* An install can take over the objects that a tool has applied from another chart. */}}
-    {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "redis-ha.statefulSetName" .) }}
-      {{- if or $.Release.IsUpgrade (ne (dig "metadata" "labels" "heritage" "" .) "redisha") }}
-        {{- $_ := set $ "installed" . }}
-      {{- end }}
-    {{- end }}
+    {{- /* An install can take over objects that another tool has applied. */}}
+    {{- $_ = set . "installed" (lookup "apps/v1" "StatefulSet" .Release.Namespace (include "redis-ha.statefulSetName" .)) }}
+    {{- $_ = set . "announce" (lookup "v1" "Service" .Release.Namespace (print (include "redis-ha.fullname" .) "-announce-0") | dig "spec" dict) }}
     {{- if .installed }}
       {{- include "redisha.installed.keep" . }}
     {{- end }}
@@ -26,7 +23,7 @@ compares the values with it.
     {{- include "redisha.check" (list . "release" "halves" "rules") }}
     {{- include "redisha.conflicts" . }}
     {{- include "redisha.files" . }}
-    {{- if or .Release.IsUpgrade .installed }}
+    {{- if or .Release.IsUpgrade .installed .announce }}
       {{- include "redisha.update" . }}
     {{- end }}
     {{- /* The templates of a parent chart run after ours, and find the defaults that values.yaml only shows. */}}

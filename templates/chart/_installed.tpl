@@ -84,12 +84,7 @@
         "hasProxies" (not (empty $service))
         "proxiesApartBy" $apartBy
         "images" $images
-        "announce" (include "redisha.installed.announce" $top | fromJson)) }}
-{{- end }}
-
-{{/* The spec of the first announce Service, in JSON. */}}
-{{- define "redisha.installed.announce" }}
-  {{- lookup "v1" "Service" .Release.Namespace (print (include "redis-ha.fullname" .) "-announce-0") | dig "spec" dict | toJson }}
+        "announce" $top.announce) }}
 {{- end }}
 
 {{/* Takes the context and some stages of parts/_update-keep.tpl, and applies what they keep. */}}

@@ -2,8 +2,8 @@
 
 {{/* Sets .change, which has the members of redisha's record check.Change, and .nextStep for the notes. Fails with the refusals. */}}
 {{- define "redisha.update" }}
-  {{- $_ := set . "change" (dict "byHelm" true "replaced" "" "installed" (.installed | default dict) "files" dict "variables" list "fields" dict "pods" list
-        "newPolicies" list "service" dict "announce" (include "redisha.installed.announce" . | fromJson) "written" list "wasOpen" true) }}
+  {{- $_ := set . "change" (dict "byHelm" true "replaced" "" "installed" .installed "files" dict "variables" list "fields" dict "pods" list
+        "newPolicies" list "service" dict "announce" .announce "written" list "wasOpen" true) }}
   {{- range list "auth" "redis.config.maxmemory-policy" }}
     {{- if ne (include "redisha.valueAt" (list $.own .)) "[null]" }}
       {{- $_ := set $.change "written" (append $.change.written .) }}

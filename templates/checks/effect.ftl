@@ -47,7 +47,6 @@
 <@overridden "restore.s3.secret_key", "restore.s3.existingSecret", on(s3.existingSecret)/>
 <@overridden "haproxy.extraConfig", "haproxy.customConfig", on(values.haproxy.customConfig)/>
 <@overridden "haproxy.globalConfig", "haproxy.customConfig", on(values.haproxy.customConfig)/>
-<@overridden "haproxy.maxconn", "haproxy.globalConfig", directive(text(values.haproxy.globalConfig), "maxconn") != "" && c.written("haproxy.globalConfig")/>
 <@ofOtherCharts "global.redis.password", "auth", !on(values.auth)/>
 <@ofOtherCharts "global.imageRegistry", "imageRegistry", false/>
 <#if claims>

@@ -45,9 +45,23 @@
       "Switch redis.readinessProbe" + on(startup.override)?then("", " or redis.startupProbe") + " on."/>
 </#if>
 
-<#if on(values.redis.availabilityZone.enabled) && c.repositoryOf(values.image)?matches("(.*/)?redis(-stack(-server)?)?")>
-  <@c.error "valkey-only", "redis.availabilityZone.enabled", "needs Valkey, since Redis does not start with the setting availability-zone",
-      "Remove it, or use an image of Valkey."/>
+<#if on(values.redis.availabilityZone.enabled) && c.nameOf(values.image)?matches(r"(.*/)?(redis(-stack(-server)?)?:|valkey:7\b).*")>
+  <@c.error "valkey-only", "redis.availabilityZone.enabled", "needs Valkey 8 or newer, since other servers do not start with the setting availability-zone",
+      "Remove it, or use such an image."/>
+</#if>
+
+<#if text(values.ipFamilyPolicy)?contains("Dual") && directive(c.givenConfig(), "bind")?matches(r"[\d.*\s-]+")>
+  <@c.warning "bind-family", "ipFamilyPolicy", "makes the members go by IPv6 in a cluster that has it, but with its setting bind Redis listens only on IPv4",
+      "Remove bind, or add -::* to it."/>
+</#if>
+
+<#if release.hasHaproxy && directive(release.haproxy.ownGlobal, "maxconn") != "">
+  <#if directive(release.haproxy.ownGlobal, "maxconn")?matches(r"[1-9]\d*") && release.haproxy.maxClients == 0>
+    <@c.error "haproxy-config", "haproxy.globalConfig", "has a maxconn that HAProxy's own connections to the members use up",
+        "Write more than " + 8 * release.replicas + "."/>
+  <#elseif c.changed("haproxy.maxconn")>
+    <@c.warning "overridden", "haproxy.maxconn", "has no effect, because the maxconn of haproxy.globalConfig is used instead", "Remove one of the two."/>
+  </#if>
 </#if>
 
 <#if on(values.passwordsAsFiles) && release.hasPasswords>

@@ -227,7 +227,7 @@
     <#if micros(proxy.timeout.check) gt micros(proxy.checkInterval)>
       <@c.rule "ha/haproxy-check-outlasts-interval", "haproxy.timeout.check", "is longer than haproxy.checkInterval, so it delays the next check"/>
     </#if>
-    <#if release.haproxy.maxconn == 0>
+    <#if release.haproxy.maxconn == 0 && directive(release.haproxy.ownGlobal, "maxconn") == "">
       <@c.rule "ha/haproxy-without-maxconn", "haproxy.maxconn", "is not set, so HAProxy may allocate more memory than it has"/>
     </#if>
     <#if !c.written("haproxy.lifecycle") && !on(proxy.init.image.repository) && !on(proxy.init.image.tag) && (proxy.lifecycle.preStop)??

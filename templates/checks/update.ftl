@@ -25,7 +25,7 @@
     && c.rankOf(chartVersion) gt c.rankOf(checked) && !on(texts(values.ignoreChecks)["adoption/unchecked-chart"])>
   <@refuse "version", "", "StatefulSet " + server + " is of version " + chartVersion + " of DandyDeveloper's chart, and this redisha has been checked only up to "
           + checked + ". Pods of a later version may fail during the rollout",
-      "Use a newer redisha. To adopt it anyway, make a backup and add this line to the values: ignoreChecks: {adoption/unchecked-chart: REASON}"/>
+      "Use a newer redisha. To adopt it anyway, make a backup and add this line to the values of this chart, which a parent chart has below its name: ignoreChecks: {adoption/unchecked-chart: REASON}"/>
 </#if>
 
 <#if change.replaced != "" && !isForced>
@@ -130,11 +130,29 @@
 </#if>
 
 <#assign isHeadless = text(change.announce.clusterIP) == "None">
-<#if change.announce?has_content && isHeadless != on(values.announceServices.headless)>
-  <@refuse "headless", "", "these values change announceServices.headless, and Kubernetes cannot change that in a Service",
+<#assign families = [(change.announce.ipFamilies![])?join(" "), (values.ipFamilies![])?join(" ")]>
+<#if change.replaced != "">
+<#elseif change.announce?has_content && isHeadless != on(values.announceServices.headless)>
+  <@refuse "service", "", "these values change announceServices.headless, and Kubernetes cannot change that in a Service",
       "Write " + isHeadless?c + ". To change it, first stop the release with 'replicas: 0' and delete its announce Services"
           + change.byHelm?then(".", ", and then render without --from.")/>
+<#elseif !families?seq_contains("") && text(families[0])?split(" ")[0] != text(families[1])?split(" ")[0]>
+  <@refuse "service", "", "these values change the first of ipFamilies, and Kubernetes cannot change that in a Service",
+      "Begin with " + text(families[0])?split(" ")[0] + ". To change it, first stop the release with 'replicas: 0' and delete the Services of its members"
+          + change.byHelm?then(".", ", and then render without --from.")/>
 </#if>
+
+<#-- keep.ftl replaces only a default of the same image. The tag may also be that of a generated chart, or the mirror have another name. -->
+<#list (((change.installed.spec!{}).template!{}).spec!{}).containers![] as container>
+  <#assign image = text(container.image)?replace("@.*", "", "r"), tag = image?replace("^.*[:/]", "", "r")>
+  <#assign isSameServer = image?contains("valkey") == text(values.image.repository)?contains("valkey")>
+  <#assign wanted = (c.rankOf(text(values.image.tag)) / 1000)?int>
+  <#if text(container.name) == "redis" && text((metadata.labels!{}).heritage) != "redisha" && !isForced && isSameServer && wanted gt 0
+      && tag?matches(r"v?\d+\.\d.*") && wanted lt (c.rankOf(tag) / 1000)?int>
+    <@refuse "version", "", "StatefulSet " + server + " has the image tag " + tag + ", and the older " + text(values.image.tag) + " may not read its data",
+        "Adopt it with the installed tag as image.tag. " + anyway/>
+  </#if>
+</#list>
 
 <#-- Redis 6 keeps counting the old id of a Sentinel, so two of three are no majority until the roll-out has ended. -->
 <#assign pod = ((change.installed.spec!{}).template!{}).spec!{}>

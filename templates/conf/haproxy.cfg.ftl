@@ -47,7 +47,7 @@ backend check_server_name
 <#macro probes>
 <#assign fastMillis = given.checkFastInterval?has_content?then(millis(text(given.checkFastInterval)), checkMillis)>
 <#assign failedMillis = [millis(text(given.timeout.check)), checkMillis]?max + fastMillis>
-<#assign silence = [((checkMillis + given.checkFall * failedMillis + 999) / 1000)?int, 126]?min>
+<#assign silence = [((checkMillis + given.checkFall * failedMillis + 999) / 1000)?long, 126]?min>
   # The connection of a waiting client can die in silence while the checks pass. These probes are answered even if Redis is busy.
   option srvtcpka
   srvtcpka-idle [=silence]s
@@ -119,11 +119,11 @@ global
   # Without this script, these versions leave a client hanging if its master goes down during the connect.
   lua-load /usr/local/etc/haproxy/haproxy_closing.lua
 .endif
-<#if haproxy.maxClients != 0>
+<#if haproxy.maxconn != 0>
   # [=haproxy.maxClients] for clients, and the rest for Lua.
   maxconn [=haproxy.maxconn]
 </#if>
-<#if given.maxThreads?? && !(text(given.extraConfig) + haproxy.globalConfig)?contains("nbthread")>
+<#if given.maxThreads?? && !(text(given.extraConfig) + haproxy.ownGlobal)?contains("nbthread")>
 .if version_atleast(3.0)
   # HAProxy would start a thread for each processor of the node, whatever the limits of its container are.
   thread-hard-limit [=given.maxThreads]

@@ -20,12 +20,15 @@
   <#if customConfig == "">
     <#assign globalConfig = evaluatedText("haproxy.globalConfig")>
   </#if>
-  <#assign ofProcess = [number(directive(globalConfig?replace("#.*", "", "r"), "maxconn")), 2147483647]?min, forLua = 8 * release.replicas>
+  <#assign ownGlobal = ("\n" + globalConfig)?replace("#.*", "", "r")
+      ?replace(r"(?s)\n\s*(defaults|frontend|backend|listen|resolvers|peers|userlist|ring|log-forward)\b.*", "", "r")>
+  <#assign ownMaxconn = directive(ownGlobal, "maxconn"), ofProcess = [number(ownMaxconn), 2147483647]?min, forLua = 8 * release.replicas>
 
   <@derive haproxy = {
       "globalConfig": globalConfig,
-      "maxClients": (ofProcess gt 0)?then([ofProcess - forLua, 1]?max, number(given.maxconn)),
-      "maxconn": (ofProcess gt 0 || !given.maxconn??)?then(ofProcess, [number(given.maxconn) + forLua, 2147483647]?min),
+      "ownGlobal": ownGlobal,
+      "maxClients": (ownMaxconn == "")?then(number(given.maxconn), [ofProcess - forLua, 0]?max),
+      "maxconn": (ownMaxconn != "" || !given.maxconn??)?then(0, [number(given.maxconn) + forLua, 2147483647]?min),
       "port": port,
       "healthPort": 8888,
       "hasReadOnly": hasReadOnly,

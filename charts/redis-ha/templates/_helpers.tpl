@@ -5,11 +5,8 @@
     {{- include "redis-ha-2.1.0.values" . }}
     {{- include "redis-ha-2.1.0.check.input" . }}
     {{- $_ := set . "kept" dict }}
-    {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "redis-ha.statefulSetName" .) }}
-      {{- if or $.Release.IsUpgrade (ne (dig "metadata" "labels" "heritage" "" .) "redisha") }}
-        {{- $_ := set $ "installed" . }}
-      {{- end }}
-    {{- end }}
+    {{- $_ = set . "installed" (lookup "apps/v1" "StatefulSet" .Release.Namespace (include "redis-ha.statefulSetName" .)) }}
+    {{- $_ = set . "announce" (lookup "v1" "Service" .Release.Namespace (print (include "redis-ha.fullname" .) "-announce-0") | dig "spec" dict) }}
     {{- if .installed }}
       {{- include "redis-ha-2.1.0.installed.keep" . }}
     {{- end }}
@@ -22,7 +19,7 @@
     {{- include "redis-ha-2.1.0.check" (list . "release" "halves" "rules") }}
     {{- include "redis-ha-2.1.0.conflicts" . }}
     {{- include "redis-ha-2.1.0.files" . }}
-    {{- if or .Release.IsUpgrade .installed }}
+    {{- if or .Release.IsUpgrade .installed .announce }}
       {{- include "redis-ha-2.1.0.update" . }}
     {{- end }}
     {{- if contains "/charts/" .Template.BasePath }}

@@ -80,11 +80,7 @@
         "hasProxies" (not (empty $service))
         "proxiesApartBy" $apartBy
         "images" $images
-        "announce" (include "redis-ha-2.1.0.installed.announce" $top | fromJson)) }}
-{{- end }}
-
-{{- define "redis-ha-2.1.0.installed.announce" }}
-  {{- lookup "v1" "Service" .Release.Namespace (print (include "redis-ha.fullname" .) "-announce-0") | dig "spec" dict | toJson }}
+        "announce" $top.announce) }}
 {{- end }}
 
 {{- define "redis-ha-2.1.0.installed.decide" }}

@@ -2,8 +2,8 @@
 {{/* Gathers the facts by which parts/_checks-update.tpl judges an upgrade. */}}
 
 {{- define "redis-ha-2.1.0.update" }}
-  {{- $_ := set . "change" (dict "byHelm" true "replaced" "" "installed" (.installed | default dict) "files" dict "variables" list "fields" dict "pods" list
-        "newPolicies" list "service" dict "announce" (include "redis-ha-2.1.0.installed.announce" . | fromJson) "written" list "wasOpen" true) }}
+  {{- $_ := set . "change" (dict "byHelm" true "replaced" "" "installed" .installed "files" dict "variables" list "fields" dict "pods" list
+        "newPolicies" list "service" dict "announce" .announce "written" list "wasOpen" true) }}
   {{- range list "auth" "redis.config.maxmemory-policy" }}
     {{- if ne (include "redis-ha-2.1.0.valueAt" (list $.own .)) "[null]" }}
       {{- $_ := set $.change "written" (append $.change.written .) }}

@@ -16,8 +16,9 @@ import java.util.List;
  * @param clientCa the file of the CA from which clients need a certificate, else empty
  * @param customConfig a whole haproxy.cfg that replaces the generated one, else empty
  * @param globalConfig a further section {@code global}, else empty
- * @param maxconn the most connections of the process, 0 for no limit
- * @param maxClients how many of those are for clients
+ * @param ownGlobal the same without comments and without other sections
+ * @param maxconn the most connections of the process; 0 for no limit, or if the user's section has one
+ * @param maxClients the most connections of clients, 0 if that is not known
  * @param networkPolicy null for none
  */
 public record HaProxy(
@@ -39,6 +40,7 @@ public record HaProxy(
         boolean hasCustomConfig,
         String customConfig,
         String globalConfig,
+        String ownGlobal,
         int maxconn,
         int maxClients,
         Pods pods,

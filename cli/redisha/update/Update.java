@@ -26,11 +26,11 @@ public record Update(Installed installed, Wanted wanted, Consumer<String> notes)
 
     /** Each with the subjects of the refusals that stop it. */
     public enum Purpose {
-        RENDER("version", "default", "exposed", "name", "headless", "login", "field", "ids", "majority", "stop"),
+        RENDER("version", "default", "exposed", "name", "service", "login", "field", "ids", "majority", "stop"),
         /** A chart may get its passwords only when it is installed, and it looks at the members then. */
-        CHART("version", "name", "headless", "field"),
+        CHART("version", "name", "service", "field"),
         /** Its rules report fields and images themselves. */
-        VALIDATE("version", "default", "exposed", "name", "headless", "login", "ids", "majority", "stop");
+        VALIDATE("version", "default", "exposed", "name", "service", "login", "ids", "majority", "stop");
 
         private final List<String> subjects;
 

@@ -127,7 +127,7 @@ public record Key(
                 || takes("boolean")
                 || takes("array")
                 || takes("object") && !structured()
-                || takes("string") && emptyAllowed();
+                || takes("string") && emptyAllowed() && plain("x-null-is-default") == null;
     }
 
     private boolean emptyAllowed() {

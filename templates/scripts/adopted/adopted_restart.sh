@@ -5,7 +5,7 @@
 set -eu
 export SCRIPTS=/health
 . /health/redisha.sh
-CONF=/data/conf/redis.conf
+CONF=/data/conf/redis.conf ROUNDS=0
 
 # has_successor: whether another member is a master, or is a replica that has copied data and may be promoted.
 has_successor() {
@@ -32,8 +32,15 @@ running_master() {
     return 1
 }
 
+# is_irreplaceable: Sentinel promotes no replica that had lost its link long before the crash. Nor does it decide without a majority,
+# so after half a minute it is asked.
+is_irreplaceable() {
+    [ $(((ROUNDS += 1) % 15)) = 0 ] && [ "$(sentinel_at localhost sentinel get-master-addr-by-name "$GROUP" | head -n 1)" = "$(own_address)" ] &&
+        sentinel_at localhost sentinel failover "$GROUP" | grep -q NOGOODSLAVE
+}
+
 if grep -qE '^(replicaof|slaveof) ' $CONF; then exit 0; fi
-while has_successor; do
+while has_successor && ! is_irreplaceable; do
     if master=$(running_master); then
         echo "Redis was the master, and starts as a replica of $master."
         printf '\n%s\n' "replicaof $master $REPLICATION_PORT" >>$CONF

@@ -134,14 +134,6 @@
     "isOn" (not (empty .Values.haproxy.customConfig))
     "input" .input
     "Values" .Values) }}
-{{- include "redis-ha-2.1.0.checks-effect.overridden" (dict
-    "key" "haproxy.maxconn"
-    "by" "haproxy.globalConfig"
-    "isOn" (and
-      (ne (include "redis-ha-2.1.0.directive" (list (.Values.haproxy.globalConfig | default "") "maxconn")) "")
-      (has "haproxy.globalConfig" .input.written))
-    "input" .input
-    "Values" .Values) }}
 {{- include "redis-ha-2.1.0.checks-effect.ofOtherCharts" (dict
     "key" "global.redis.password"
     "ours" "auth"

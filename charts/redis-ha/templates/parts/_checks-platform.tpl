@@ -118,14 +118,44 @@
 {{- end }}
 {{ if and
     .Values.redis.availabilityZone.enabled
-    (regexMatch (printf "^(?:(.*/)?redis(-stack(-server)?)?)$")
-      (include "redis-ha-2.1.0.checks-lib.repositoryOf" (dict "image" .Values.image))) }}
+    (regexMatch (printf "^(?:(.*/)?(redis(-stack(-server)?)?:|valkey:7\\b).*)$")
+      (include "redis-ha-2.1.0.checks-lib.nameOf" (dict "image" .Values.image))) }}
   {{- include "redis-ha-2.1.0.checks-lib.error" (dict
       "id" "valkey-only"
       "key" "redis.availabilityZone.enabled"
-      "problem" "needs Valkey, since Redis does not start with the setting availability-zone"
-      "fix" "Remove it, or use an image of Valkey."
+      "problem" "needs Valkey 8 or newer, since other servers do not start with the setting availability-zone"
+      "fix" "Remove it, or use such an image."
       "at" "") }}
+{{- end }}
+{{ if and
+    (contains "Dual" (.Values.ipFamilyPolicy | default ""))
+    (regexMatch (printf "^(?:[\\d.*\\s-]+)$")
+      (include "redis-ha-2.1.0.directive" (list (include "redis-ha-2.1.0.checks-lib.givenConfig" .) "bind"))) }}
+  {{- include "redis-ha-2.1.0.checks-lib.warning" (dict
+      "id" "bind-family"
+      "key" "ipFamilyPolicy"
+      "problem" "makes the members go by IPv6 in a cluster that has it, but with its setting bind Redis listens only on IPv4"
+      "fix" "Remove bind, or add -::* to it."
+      "at" "") }}
+{{- end }}
+{{ if and .derived.hasHaproxy (ne (include "redis-ha-2.1.0.directive" (list .derived.haproxy.ownGlobal "maxconn")) "") }}
+  {{- if and
+      (regexMatch (printf "^(?:[1-9]\\d*)$") (include "redis-ha-2.1.0.directive" (list .derived.haproxy.ownGlobal "maxconn")))
+      (eq .derived.haproxy.maxClients 0) }}
+    {{- include "redis-ha-2.1.0.checks-lib.error" (dict
+        "id" "haproxy-config"
+        "key" "haproxy.globalConfig"
+        "problem" "has a maxconn that HAProxy's own connections to the members use up"
+        "fix" (printf "Write more than %v." (mul 8 .derived.replicas))
+        "at" "") }}
+  {{- else if has "haproxy.maxconn" .input.changed }}
+    {{- include "redis-ha-2.1.0.checks-lib.warning" (dict
+        "id" "overridden"
+        "key" "haproxy.maxconn"
+        "problem" "has no effect, because the maxconn of haproxy.globalConfig is used instead"
+        "fix" "Remove one of the two."
+        "at" "") }}
+  {{- end }}
 {{- end }}
 {{ if and .Values.passwordsAsFiles .derived.hasPasswords }}
   {{- range $key := list

@@ -527,7 +527,7 @@
           "fix" ""
           "facts" .facts) }}
     {{- end }}
-    {{- if eq .derived.haproxy.maxconn 0 }}
+    {{- if and (eq .derived.haproxy.maxconn 0) (eq (include "redis-ha-2.1.0.directive" (list .derived.haproxy.ownGlobal "maxconn")) "") }}
       {{- include "redis-ha-2.1.0.checks-lib.rule" (dict
           "id" "ha/haproxy-without-maxconn"
           "key" "haproxy.maxconn"

@@ -65,8 +65,8 @@
         (print "StatefulSet %v is of version %v of DandyDeveloper's chart, and this redisha has been checked only up to %v. "
           "Pods of a later version may fail during the rollout") $server $chartVersion $checked)
       "fix"
-      (print "Use a newer redisha. To adopt it anyway, make a backup and add this line to the values: ignoreChecks: {adoption/unchecked-char"
-        "t: REASON}")) }}
+      (print "Use a newer redisha. To adopt it anyway, make a backup and add this line to the values of this chart, which "
+        "a parent chart has below its name: ignoreChecks: {adoption/unchecked-chart: REASON}")) }}
 {{- end }}
 {{ if and (ne .change.replaced "") (not $isForced) }}
   {{- include "redis-ha-2.1.0.checks-update.refuse" (dict
@@ -242,13 +242,47 @@
   {{- end }}
 {{- end }}
 {{ $isHeadless := eq (list .change.announce.clusterIP | join "") "None" }}
-{{- if and .change.announce (ne $isHeadless (not (empty .Values.announceServices.headless))) }}
+{{- $families := list
+    (join " " (ternary list .change.announce.ipFamilies (kindIs "invalid" .change.announce.ipFamilies)))
+    (join " " (.Values.ipFamilies | default list)) }}
+{{- if ne .change.replaced "" }}
+{{- else if and .change.announce (ne $isHeadless (not (empty .Values.announceServices.headless))) }}
   {{- include "redis-ha-2.1.0.checks-update.refuse" (dict
-      "subject" "headless"
+      "subject" "service"
       "key" ""
       "problem" "these values change announceServices.headless, and Kubernetes cannot change that in a Service"
       "fix" (printf "Write %v. To change it, first stop the release with 'replicas: 0' and delete its announce Services%v"
         (toString $isHeadless) (ternary "." ", and then render without --from." .change.byHelm))) }}
+{{- else if and
+    (not (has "" $families))
+    (ne (index (splitList " " (index $families 0 | default "")) 0) (index (splitList " " (index $families 1 | default "")) 0)) }}
+  {{- include "redis-ha-2.1.0.checks-update.refuse" (dict
+      "subject" "service"
+      "key" ""
+      "problem" "these values change the first of ipFamilies, and Kubernetes cannot change that in a Service"
+      "fix" (printf "Begin with %v. To change it, first stop the release with 'replicas: 0' and delete the Services of its members%v"
+        (index (splitList " " (index $families 0 | default "")) 0) (ternary "." ", and then render without --from." .change.byHelm))) }}
+{{- end }}
+{{ range $container := (((.change.installed.spec | default dict).template | default dict).spec | default dict).containers | default list }}
+  {{- $image := regexReplaceAll "@.*" (list $container.image | join "") "" }}
+  {{- $tag := regexReplaceAll "^.*[:/]" $image "" }}
+  {{- $isSameServer := eq (contains "valkey" $image) (contains "valkey" ($.Values.image.repository | default "")) }}
+  {{- $wanted := div (include "redis-ha-2.1.0.checks-lib.rankOf" (dict "tag" ($.Values.image.tag | default "")) | atoi) 1000 }}
+  {{- if and
+      (eq (list $container.name | join "") "redis")
+      (ne (list ($metadata.labels | default dict).heritage | join "") "redisha")
+      (not $isForced)
+      $isSameServer
+      (gt $wanted 0)
+      (regexMatch (printf "^(?:v?\\d+\\.\\d.*)$") $tag)
+      (lt $wanted (div (include "redis-ha-2.1.0.checks-lib.rankOf" (dict "tag" $tag) | atoi) 1000)) }}
+    {{- include "redis-ha-2.1.0.checks-update.refuse" (dict
+        "subject" "version"
+        "key" ""
+        "problem" (printf "StatefulSet %v has the image tag %v, and the older %v may not read its data" $server $tag
+          ($.Values.image.tag | default ""))
+        "fix" (printf "Adopt it with the installed tag as image.tag. %v" $anyway)) }}
+  {{- end }}
 {{- end }}
 {{ $pod := ternary dict
     ((.change.installed.spec | default dict).template | default dict).spec

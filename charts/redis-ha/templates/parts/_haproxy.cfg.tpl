@@ -224,11 +224,11 @@ global
   # Without this script, these versions leave a client hanging if its master goes down during the connect.
   lua-load /usr/local/etc/haproxy/haproxy_closing.lua
 .endif
-{{- if ne $haproxy.maxClients 0 }}
+{{- if ne $haproxy.maxconn 0 }}
   # {{ $haproxy.maxClients }} for clients, and the rest for Lua.
   maxconn {{ $haproxy.maxconn }}
 {{- end }}
-{{- if and (not (kindIs "invalid" $given.maxThreads)) (not (contains "nbthread" (printf "%v%v" ($given.extraConfig | default "") $haproxy.globalConfig))) }}
+{{- if and (not (kindIs "invalid" $given.maxThreads)) (not (contains "nbthread" (printf "%v%v" ($given.extraConfig | default "") $haproxy.ownGlobal))) }}
 .if version_atleast(3.0)
   # HAProxy would start a thread for each processor of the node, whatever the limits of its container are.
   thread-hard-limit {{ $given.maxThreads }}

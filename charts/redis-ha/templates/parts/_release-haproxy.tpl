@@ -23,13 +23,17 @@
   {{- if eq $customConfig "" }}
     {{- $globalConfig = include "redis-ha-2.1.0.evaluatedText" (list .chartContext "haproxy.globalConfig") }}
   {{- end }}
-  {{- $ofProcess := min (include "redis-ha-2.1.0.directive" (list (regexReplaceAll "#.*" $globalConfig "") "maxconn") | toString | atoi) 2147483647 }}
+  {{- $ownGlobal := regexReplaceAll "(?s)\\n\\s*(defaults|frontend|backend|listen|resolvers|peers|userlist|ring|log-forward)\\b.*"
+      (regexReplaceAll "#.*" (printf "\n%v" $globalConfig) "") "" }}
+  {{- $ownMaxconn := include "redis-ha-2.1.0.directive" (list $ownGlobal "maxconn") }}
+  {{- $ofProcess := min ($ownMaxconn | toString | atoi) 2147483647 }}
   {{- $forLua := mul 8 .derived.replicas }}
 {{ $_ := set .derived "haproxy" (dict
     "globalConfig" $globalConfig
-    "maxClients" (ternary (max (sub $ofProcess $forLua) 1) ($given.maxconn | toString | atoi) (gt $ofProcess 0))
-    "maxconn" (ternary $ofProcess (min (add ($given.maxconn | toString | atoi) $forLua) 2147483647) (or
-      (gt $ofProcess 0)
+    "ownGlobal" $ownGlobal
+    "maxClients" (ternary ($given.maxconn | toString | atoi) (max (sub $ofProcess $forLua) 0) (eq $ownMaxconn ""))
+    "maxconn" (ternary 0 (min (add ($given.maxconn | toString | atoi) $forLua) 2147483647) (or
+      (ne $ownMaxconn "")
       (not (not (kindIs "invalid" $given.maxconn)))))
     "port" $port
     "healthPort" 8888

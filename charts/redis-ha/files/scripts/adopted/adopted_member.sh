@@ -60,7 +60,8 @@ step_down() {
     local index=0 votes=1 voter='' before named
     before=$(sed -n 's/^sentinel announce-ip //p' /data/conf/sentinel.conf 2>/dev/null | tr -d '"')
     while [ $index -lt "$REPLICAS" ]; do
-        named=$(ask_sentinel "$FULL_NAME-announce-$index" get-master-addr-by-name)
+        named=
+        if [ $index != "${POD##*-}" ]; then named=$(ask_sentinel "$FULL_NAME-announce-$index" get-master-addr-by-name); fi
         case $named in
             '') ;;
             "$OWN" | "$before") votes=$((votes + 1)) voter=$FULL_NAME-announce-$index ;;

@@ -69,6 +69,7 @@ class AdoptionTest extends Upgrades {
     name: data    | name: store             | ''                                  | "metadata":{"name":"store"}
     name: data    | name: store             | dataVolumeOverride: store           | "metadata":{"name":"store"}
     -server       | -member                 | statefulSetSuffix: member           | "cache-redis-ha-member-0"
+    -server       | -server                 | 'statefulSetSuffix: null'           | "cache-redis-ha-server-0"
     10.0.0.1      | None                    | ''                                  | HEADLESS=true
     4.53.0        | 4.99.0                  | ignoreChecks: {adoption/unchecked-chart: tried} | DEFAULT
     4.53.0        | 4.9.0                   | ''                                  | DEFAULT
@@ -102,6 +103,8 @@ class AdoptionTest extends Upgrades {
     -server         | -member           | ''                                  | statefulSetSuffix
     name: data      | name: store       | dataVolumeOverride: other           | has "store"
     10.0.0.1        | None              | announceServices: {headless: false} | Write true
+    8.8.0-alpine    | 8.12.2            | image: {repository: mirror/lib-redis} | has the image tag 8.12.2
+    clusterIP: 10.0.0.1 | ipFamilies: [IPv6] | ipFamilies: [IPv4]             | Begin with IPv6
     None            | None              | announceServices: {headless: true}  | Write false
     """)
     void both_ways_refuse(String usual, String installed, String values, String message) throws IOException {

@@ -40,7 +40,16 @@ class KeyRulesTest {
                 .with("persistentVolume.enabled", false)
                 .with("auth", false);
         Map<String, String> ofOwnForm = Map.of(
-                "persistentVolume.size", "3Gi", "haproxy.tls.certMountPath", "/other", "standby.startAs", "source");
+                "persistentVolume.size",
+                "3Gi",
+                "haproxy.tls.certMountPath",
+                "/other",
+                "standby.startAs",
+                "source",
+                "persistentVolumeClaimRetentionPolicy.whenDeleted",
+                "Delete",
+                "persistentVolumeClaimRetentionPolicy.whenScaled",
+                "Delete");
         Given changed = off;
         for (Key key : SCHEMA.keys()) {
             // A short key turns its switch on.

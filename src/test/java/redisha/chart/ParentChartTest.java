@@ -122,7 +122,7 @@ class ParentChartTest {
                         .filter(name -> !name.startsWith("redis-ha-" + Project.VERSION + "."))
                         .map(name -> name.replace("redis-ha.", "")))
                 .containsExactlyInAnyOrder(("chartName name fullname serviceAccountName masterGroupName chartref"
-                                + " labels.standard host port scheme secretName secretKey")
+                                + " labels.standard host port scheme secretName secretKey statefulSetName dataVolumeName")
                         .split(" "));
     }
 

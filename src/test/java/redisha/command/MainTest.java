@@ -61,7 +61,7 @@ class MainTest {
         assertThat(out.toString(UTF_8))
                 .matches("redisha \\S+\nJava "
                         + Pattern.quote(System.getProperty("java.runtime.version"))
-                        + "\nKubernetes schemas 1\\.28 to 1\\.38\nvalues of the redis-ha chart 4\\.39\\.0\n");
+                        + "\nKubernetes schemas 1\\.28 to 1\\.38\nvalues of the redis-ha chart 4\\.53\\.0\n");
     }
 
     @Test

@@ -199,9 +199,10 @@ class DefectsInPodsTest {
         assertThat(RenderResult.of("fullnameOverride: " + name).at("StatefulSet/" + name + "-server", "metadata.name"))
                 .isNotNull();
         assertThat(RenderResult.of("fullnameOverride: " + name + "6").refusal())
-                .isEqualTo("<stdin>:1:19: the object names would begin with '" + name
-                        + "6', which is 46 characters long; Kubernetes would refuse the pods of a StatefulSet of that"
-                        + " name. Choose a release name or fullnameOverride that keeps it within 45 characters.\n");
+                .isEqualTo(
+                        "<stdin>:1:19: the object names would begin with '" + name
+                                + "6', which is 46 characters long; Kubernetes would refuse the pods or the Services that are"
+                                + " named after it. Choose a release name or fullnameOverride that keeps it within 45 characters.\n");
     }
 
     @Test

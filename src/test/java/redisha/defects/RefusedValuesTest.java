@@ -147,9 +147,10 @@ class RefusedValuesTest {
     void f17_an_unknown_template() {
         assertThat(RenderResult.of("affinity: |", "  x: {{ include \"nope\" . }}")
                         .refusal())
-                .isEqualTo("<stdin>:1:17: affinity: no template has the name \"nope\" in {{ include \"nope\" . }}."
-                        + " There are redis-ha.name, redis-ha.fullname, redis-ha.serviceAccountName, chartref,"
-                        + " labels.standard, redis-ha.masterGroupName.\n");
+                .isEqualTo(
+                        "<stdin>:1:17: affinity: no template has the name \"nope\" in {{ include \"nope\" . }}."
+                                + " There are redis-ha.name, redis-ha.fullname, redis-ha.serviceAccountName,"
+                                + " redis-ha.statefulSetName, redis-ha.dataVolumeName, chartref, labels.standard, redis-ha.masterGroupName.\n");
     }
 
     @Test

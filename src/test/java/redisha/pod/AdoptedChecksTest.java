@@ -148,6 +148,20 @@ class AdoptedChecksTest extends MemberChecks {
                 .doesNotContain("Asked");
     }
 
+    @Test
+    void a_master_starts_with_its_own_data_if_sentinel_finds_no_replica_fit() throws IOException {
+        startPair(2);
+        startSentinels(1);
+        crashMaster();
+        before(1, "redis-cli", "case $* in *' sentinel failover '*) echo NOGOODSLAVE; exit ;; esac");
+        Members.executable(members.home(1).resolve("bin/redis-server"), "#!/bin/sh\necho redis-server\n");
+
+        assertThat(members.run(1, "readonly-config/redis-start.sh").output())
+                .containsSubsequence("waits", "redis-server");
+
+        assertThat(file(1, "conf/redis.conf")).isEmptyFile();
+    }
+
     private void crashMaster() throws IOException {
         members.kill("redis", 1);
         AdoptedPodsTest.seeUpdate(members, 1);

@@ -78,7 +78,18 @@ class NewerKeysTest {
 
         assertThat(rendered.lines("haproxy.cfg"))
                 .contains("setenv REDISHA_MAXCONN 2976", "nbthread 3")
-                .noneMatch(line -> line.startsWith("thread-hard-limit"));
+                .noneMatch(line -> line.startsWith("thread-hard-limit"))
+                .filteredOn(line -> line.startsWith("maxconn"))
+                .as("HAProxy takes the first one")
+                .containsExactly("maxconn 3000 # all");
+    }
+
+    @Test
+    void a_maxconn_of_another_section_does_not_limit_the_process() {
+        RenderResult rendered = RenderResult.with("--profile", "recommended")
+                .of("haproxy: {globalConfig: \"global\\n  # nbthread 2\\ndefaults\\n  maxconn 100\"}");
+
+        assertThat(rendered.file("haproxy.cfg")).contains("REDISHA_MAXCONN 4096", "thread-hard-limit");
     }
 
     @Test

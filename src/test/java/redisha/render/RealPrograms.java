@@ -35,7 +35,8 @@ public final class RealPrograms {
     private static final String PASSWORD_IN_FILE = "from a file";
     private static final Pattern CERTIFICATE = Pattern.compile("tls-(cert|key|ca-cert)-file \"?/tls-certs/([^\\s\"]+)");
     private static final Map<String, String> FAKES = Map.of(
-            "getent", "index=${2##*-announce-}; echo \"127.0.0.$((${index%%.*} + 1)) $2\"",
+            "getent",
+                    "index=${2##*-announce-}; case $2 in *-announce-*) ;; *) index=0 ;; esac; echo \"127.0.0.$((${index%%.*} + 1)) $2\"",
             "redis-cli", "exit 1",
             "sleep", "exit 0",
             "timeout", "shift; exec \"$@\"");
@@ -68,8 +69,8 @@ public final class RealPrograms {
                 this.environment.put(variable + "_FILE", file.toString());
             }
         }
-        String name = files.get("settings.sh").replaceFirst("(?s).*?\nFULL_NAME='?([^'\n]*).*", "$1");
-        Files.writeString(this.folder.resolve("hostname"), name + "-server-0\n");
+        String name = files.get("settings.sh").replaceFirst("(?s).*?\nSTATEFUL_SET='?([^'\n]*).*", "$1");
+        Files.writeString(this.folder.resolve("hostname"), name + "-0\n");
         Files.writeString(this.folder.resolve("resolv.conf"), "search prod.svc.cluster.local svc.cluster.local\n");
         Sandbox.executable(folder("bin").resolve("sh"), "exec " + Programs.path("dash") + " \"$@\"\n");
         for (Map.Entry<String, String> fake : FAKES.entrySet()) {

@@ -30,6 +30,7 @@ final class ConsistentValues {
             "haproxy.tls.secretName",
             "redis.customConfig",
             "sentinel.customConfig",
+            "haproxy.globalConfig",
             "haproxy.customConfig");
     private static final List<String> OBJECT_NAMES = List.of(
             "existingSecret",
@@ -137,6 +138,10 @@ final class ConsistentValues {
     }
 
     private void texts() {
+        // The default image is no Valkey.
+        if (on("redis.availabilityZone.enabled") && isEmpty("image.repository")) {
+            put("redis.availabilityZone.enabled", false);
+        }
         for (String path : OBJECT_NAMES) {
             boolean isNoClass = path.endsWith("Class") && "-".equals(get(path));
             if (!isNoClass && !String.valueOf(get(path)).matches("[a-z0-9]+([-.][a-z0-9]+)*|(x-)?\\{\\{ .* }}-\\d+")) {

@@ -130,6 +130,9 @@ final class RandomText {
             Map.entry(
                     "^/[^\\s\\u0000-\\u001f]*$",
                     List.of("/m", "/it's", "/#", "/a\"b", "/${HOME}", "/%[x]", "/{a}", "/\\")),
+            Map.entry("^([a-z0-9][-a-z0-9]*)?$", List.of("", "node", "no", "1e3", "a-")),
+            Map.entry("^[0-9]{0,9}$", List.of("", "0", "700")),
+            Map.entry("^([0-9]+(us|ms|s|m|h|d)?)?$", List.of("", "9s", "1500")),
             Map.entry("^[0-9]+(us|ms|s|m|h|d)?$", List.of("1s", "500ms", "2m", "1500", "1h")),
             Map.entry(
                     "^(0|([0-9]+y)?([0-9]+w)?([0-9]+d)?([0-9]+h)?([0-9]+m)?([0-9]+s)?([0-9]+ms)?)$",

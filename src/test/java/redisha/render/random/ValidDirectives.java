@@ -64,6 +64,7 @@ final class ValidDirectives {
         DottedPath.put(values, "haproxy.enabled", true);
         for (String path : List.of(
                 "image",
+                "redis.availabilityZone",
                 "redis.customConfig",
                 "sentinel.customConfig",
                 "haproxy.customConfig",
@@ -79,6 +80,7 @@ final class ValidDirectives {
             values.remove("standby");
         }
         DottedPath.put(values, "haproxy.extraConfig", text.pick(HAPROXY));
+        DottedPath.put(values, "haproxy.globalConfig", text.pick(List.of("", "global\n  maxconn 900\n  nbthread 2")));
         some("redis.config", REDIS);
         some("sentinel.config", SENTINEL);
         // Redis loads no dump beside an append-only file, so the two are refused together.
