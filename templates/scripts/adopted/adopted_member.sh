@@ -55,21 +55,26 @@ find_master() {
 }
 
 # step_down: this pod was the master. The Sentinels may lack a majority without its own, which starts only after this script, and with
-# OrderedReady no missing pod is created until then. So one is asked for a failover, if with this pod a majority agrees on the master.
+# OrderedReady no missing pod is created until then. So they are asked for a failover, if with this pod a majority agrees on the master.
 step_down() {
-    local index=0 votes=1 voter='' before named
+    local index=0 votes=1 voter voters='' before named reply
     before=$(sed -n 's/^sentinel announce-ip //p' /data/conf/sentinel.conf 2>/dev/null | tr -d '"')
     while [ $index -lt "$REPLICAS" ]; do
         named=
         if [ $index != "${POD##*-}" ]; then named=$(ask_sentinel "$FULL_NAME-announce-$index" get-master-addr-by-name); fi
         case $named in
             '') ;;
-            "$OWN" | "$before") votes=$((votes + 1)) voter=$FULL_NAME-announce-$index ;;
+            "$OWN" | "$before") votes=$((votes + 1)) voters="$voters $FULL_NAME-announce-$index" ;;
             *) return 0 ;;
         esac
         index=$((index + 1))
     done
-    if [ $votes -gt $((REPLICAS / 2)) ]; then echo "Asked $voter to replace this pod as the master: $(ask_sentinel "$voter" failover)"; fi
+    if [ $votes -le $((REPLICAS / 2)) ]; then return 0; fi
+    for voter in $voters; do
+        reply=$(ask_sentinel "$voter" failover)
+        echo "Asked $voter to replace this pod as the master: $reply"
+        case $reply in NOGOODSLAVE*) ;; *) return 0 ;; esac
+    done
 }
 
 # with_login FILE NAME:PASSWORD...: the file with these passwords, which the pod was made with, in place of those of the values.

@@ -50,6 +50,8 @@ function reason_to_leave() { return would_erase() ? reason_against(named) : "div
 # Other members run, but the named one is no running master. They may have more in memory than this member has on its disk, so one
 # of them is promoted if possible. This member starts as master only if it is named, has the best copy, and none of them can serve.
 function start_beside_others() {
+    # [5] A Sentinel that has started after the master was lost finds every replica too old. A member without a guard asks no other one.
+    if (named != me && !failovers && down[named] >= majority && is_left_to_sentinels() && lasted("wait failover", patience)) return "failover"
     if (named != me || failovers || epoch[me] < newest) return "wait failover"
     # [1] Another Redis is a master already.
     if (other_masters) return "failover"
@@ -61,6 +63,12 @@ function start_beside_others() {
     if (!synced && has_sound_files(me)) return "master"
     # [5] The last master starts again if the Sentinels promote nobody in time.
     return was_master[me] && lasted("failover", patience) ? "master" : "failover"
+}
+
+# All members that run are replicas without a guard, such as those of an adopted release. A guard would show its history.
+function is_left_to_sentinels(    member) {
+    for (member in state) if (runs(member) && (state[member] == "master" || history[member] != "" || hidden[member])) return 0
+    return 1
 }
 
 # No Redis runs. The member with the best copy starts as master: at once if all members have made their offers or the Sentinels

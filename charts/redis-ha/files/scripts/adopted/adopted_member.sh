@@ -57,19 +57,24 @@ find_master() {
 
 
 step_down() {
-    local index=0 votes=1 voter='' before named
+    local index=0 votes=1 voter voters='' before named reply
     before=$(sed -n 's/^sentinel announce-ip //p' /data/conf/sentinel.conf 2>/dev/null | tr -d '"')
     while [ $index -lt "$REPLICAS" ]; do
         named=
         if [ $index != "${POD##*-}" ]; then named=$(ask_sentinel "$FULL_NAME-announce-$index" get-master-addr-by-name); fi
         case $named in
             '') ;;
-            "$OWN" | "$before") votes=$((votes + 1)) voter=$FULL_NAME-announce-$index ;;
+            "$OWN" | "$before") votes=$((votes + 1)) voters="$voters $FULL_NAME-announce-$index" ;;
             *) return 0 ;;
         esac
         index=$((index + 1))
     done
-    if [ $votes -gt $((REPLICAS / 2)) ]; then echo "Asked $voter to replace this pod as the master: $(ask_sentinel "$voter" failover)"; fi
+    if [ $votes -le $((REPLICAS / 2)) ]; then return 0; fi
+    for voter in $voters; do
+        reply=$(ask_sentinel "$voter" failover)
+        echo "Asked $voter to replace this pod as the master: $reply"
+        case $reply in NOGOODSLAVE*) ;; *) return 0 ;; esac
+    done
 }
 
 

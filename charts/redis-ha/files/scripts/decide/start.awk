@@ -50,6 +50,8 @@ function reason_to_leave() { return would_erase() ? reason_against(named) : "div
 
 
 function start_beside_others() {
+
+    if (named != me && !failovers && down[named] >= majority && is_left_to_sentinels() && lasted("wait failover", patience)) return "failover"
     if (named != me || failovers || epoch[me] < newest) return "wait failover"
 
     if (other_masters) return "failover"
@@ -61,6 +63,12 @@ function start_beside_others() {
     if (!synced && has_sound_files(me)) return "master"
 
     return was_master[me] && lasted("failover", patience) ? "master" : "failover"
+}
+
+
+function is_left_to_sentinels(    member) {
+    for (member in state) if (runs(member) && (state[member] == "master" || history[member] != "" || hidden[member])) return 0
+    return 1
 }
 
 

@@ -26,23 +26,6 @@ class AddressChecksTest extends MemberChecks {
     }
 
     @Test
-    void a_last_master_whose_pod_is_late_does_not_count_as_scaled_away() throws IOException {
-        release(2, HEADLESS);
-        write(file(0, "last-master"), "7 cache-announce-1\n");
-        before(0, "sleep", ": >/data/waited");
-        before(
-                0,
-                "getent",
-                "case $2 in *-server-0) set -- ahosts cache-announce-0 ;; *-1.*) [ -e /data/waited ] || exit 2 ;; esac");
-
-        init(0);
-
-        assertThat(file(0, "conf/sentinel.conf"))
-                .content()
-                .contains("monitor mymaster " + members.address(1) + " ", "config-epoch mymaster 7\n");
-    }
-
-    @Test
     void sentinel_restarts_only_for_a_new_pod_of_the_master_and_beside_no_redis_that_could_take_over()
             throws IOException {
         pods(3, HEADLESS);

@@ -122,6 +122,23 @@ class InitChecksTest extends MemberChecks {
                 "persistentVolume.chown: true");
     }
 
+    @Test
+    void a_last_master_whose_pod_is_late_does_not_count_as_scaled_away() throws IOException {
+        release(2, "announceServices: {headless: true}");
+        write(file(0, "last-master"), "7 cache-announce-1\n");
+        before(0, "sleep", ": >/data/waited");
+        before(
+                0,
+                "getent",
+                "case $2 in *-server-0) set -- ahosts cache-announce-0 ;; *-1.*) [ -e /data/waited ] || exit 2 ;; esac");
+
+        init(0);
+
+        assertThat(file(0, "conf/sentinel.conf"))
+                .content()
+                .contains("monitor mymaster " + members.address(1) + " ", "config-epoch mymaster 7\n");
+    }
+
     private String sentinelConfig(int index) {
         return Members.read(file(index, "conf/sentinel.conf"));
     }

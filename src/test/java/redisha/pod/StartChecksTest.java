@@ -181,6 +181,17 @@ class StartChecksTest extends MemberChecks {
         assertThat(run(0, ". $SCRIPTS/join.sh; " + CONFIGURE)).contains("starts as replica of " + OUTSIDE);
     }
 
+    @Test
+    void redis_gets_the_zone_of_its_pod_only_if_there_is_one() throws IOException {
+        pods(1, "{}");
+        run(0, "write_config master");
+        assertThat(file(0, "conf/redis.conf")).content().doesNotContain("availability-zone");
+
+        run(0, "POD_ZONE=north-1; write_config master");
+
+        assertThat(file(0, "conf/redis.conf")).content().contains("\navailability-zone north-1\n");
+    }
+
     /** Member 0 has the newer one, and the Sentinels name member 1, which waits too. */
     private void twoCopies() throws IOException {
         pods(2, "{}");

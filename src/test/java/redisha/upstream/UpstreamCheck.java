@@ -13,7 +13,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import redisha.chart.Installation;
 import redisha.cluster.MockCluster;
-import redisha.manifest.KubeVersion;
 import redisha.model.Release;
 import redisha.support.Await;
 import redisha.yaml.YamlReader;
@@ -128,8 +127,7 @@ public final class UpstreamCheck implements AutoCloseable {
     private Rendering byCommand(Path file, Path profile, String... more) {
         List<String> words =
                 new ArrayList<>(List.of(checkout.resolve("redisha").toString(), "render", RELEASE, "-n", NAMESPACE));
-        words.addAll(List.of(
-                "--kube-version", KubeVersion.NEWEST.toString(), "-f", file.toString(), "-f", profile.toString()));
+        words.addAll(List.of("-f", file.toString(), "-f", profile.toString()));
         words.addAll(List.of(more));
         Path output = work.resolve("output");
         Path errors = work.resolve("errors");
@@ -140,7 +138,7 @@ public final class UpstreamCheck implements AutoCloseable {
                     .start();
             if (Await.exitCode("redisha render", render) != 0) {
                 throw new IllegalStateException(Files.readAllLines(errors).stream()
-                        .filter(line -> !line.contains("warning: "))
+                        .filter(line -> !line.matches(".*(warning|note): .*"))
                         .findFirst()
                         .orElse(""));
             }

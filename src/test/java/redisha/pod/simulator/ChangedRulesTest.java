@@ -47,6 +47,8 @@ class ChangedRulesTest {
             stop        # is_below(one) != is_below(other)                   # 0
             repair      # has_all_of_the_others() ||                         # 1 ||
             start       # saved[best] == DAMAGED                             # 0
+            start       # is_left_to_sentinels() && lasted                   # lasted
+            start       # down[named] >= majority &&                         #
             start       # lasted("wait missing", patience)                   # 1
             start       # !is_read_only(member) &&                           #
             stop        # lacks_room(one) != lacks_room(other)               # 0

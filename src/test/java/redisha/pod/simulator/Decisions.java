@@ -82,6 +82,9 @@ final class Decisions {
             meshed-gone       redis member=% state=closing
             locked            locked member=%; ABSENT
             deserted          VOTE master=down
+            unguarded         VOTE master=down; REPLICA link=down history=
+            lone-replica      VOTE master=down; REPLICA link=down
+            a-finds-b-down    VOTE member=a master=down
             candidate         VOTE master=down; failover member=% replaces=NAMED elected=no
             gone              ABSENT
             cut-off           redis member=% state=silent
