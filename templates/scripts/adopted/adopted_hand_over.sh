@@ -18,9 +18,9 @@ await() {
 
 # Sentinel may choose any replica, so each must have all writes.
 replicas_have_all_writes() {
-    redis_at localhost info replication | awk -F '[:,=\r]' '
-        $1 ~ /^slave[0-9]/ && $7 == "online" { offset[++replicas] = $9 }
-        $1 == "master_repl_offset" { for (i in offset) behind += offset[i] < $2 }
+    redis_at localhost info replication | awk -F '[,=\r]' '
+        $1 ~ /^slave[0-9]/ && $6 == "online" { offset[++replicas] = $8 }
+        sub(/^master_repl_offset:/, "") { for (i in offset) behind += offset[i] < $1 + 0 }
         END { exit !replicas || behind }'
 }
 

@@ -162,6 +162,23 @@ class AdoptedChecksTest extends MemberChecks {
         assertThat(file(1, "conf/redis.conf")).isEmptyFile();
     }
 
+    @Test
+    void a_master_finds_the_offset_of_a_replica_with_an_ipv6_address() throws IOException {
+        startPair(2);
+        AdoptedPodsTest.seeUpdate(members, 1);
+        String info = "slave0:ip=fd00::2,port=6379,state=online,offset=90,lag=0\\r\\nmaster_repl_offset:90\\r\\n";
+        before(
+                1,
+                "redis-cli",
+                "case $* in *'info replication') printf '%s'; exit ;; *' sentinel failover '*) : >/data/asked ;; esac"
+                        .formatted(info));
+        clock(1).hurry();
+
+        handOver();
+
+        assertThat(file(1, "asked")).exists();
+    }
+
     private void crashMaster() throws IOException {
         members.kill("redis", 1);
         AdoptedPodsTest.seeUpdate(members, 1);
