@@ -16,13 +16,14 @@ import redisha.finding.Finding;
 import redisha.finding.Position;
 import redisha.manifest.LoadedManifests;
 import redisha.manifest.ManifestReader;
+import redisha.yaml.InputFiles;
 
 /** Reads files, folders and standard input. What cannot be read becomes a finding, and the rest is still read. */
 public final class ManifestFiles {
     private static final String STANDARD_INPUT = "-";
 
     /** Some 4,000 releases; a larger file is not what the user meant to give, or would not fit into memory. */
-    private static final int LARGEST = 128 << 20;
+    private static final int LARGEST = InputFiles.LARGEST;
 
     private static final Pattern MANIFEST = Pattern.compile("(?i).*\\.(ya?ml|json)");
 
@@ -122,7 +123,7 @@ public final class ManifestFiles {
         if (known.isPresent() && taken.add(file)) {
             return new ReadFile(Optional.of(file), origin, known.get().content());
         }
-        try (InputStream content = Files.newInputStream(file)) {
+        try (InputStream content = InputFiles.open(file)) {
             return Files.size(file) > LARGEST
                     ? tooLarge(file.toString())
                     : readStream(file.toString(), content, Optional.of(file), origin);

@@ -1,5 +1,6 @@
 package redisha.values;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -22,6 +23,7 @@ import redisha.finding.Severity;
 import redisha.finding.SimilarWord;
 import redisha.finding.UserError;
 import redisha.values.ValuesSearch.Section;
+import redisha.yaml.InputFiles;
 import redisha.yaml.KeyPath;
 import redisha.yaml.LookAlikes;
 import redisha.yaml.RepeatedKey;
@@ -245,6 +247,15 @@ public record ValuesFile(
         return YamlReader.text(name, bytes(name, InputStream.nullInputStream()));
     }
 
+    /** The text of a file or a pipe in any encoding; empty if it cannot be read, which whoever needs its content reports. */
+    public static String anyText(String name) {
+        try {
+            return YamlReader.anyText(bytes(name, InputStream.nullInputStream()));
+        } catch (UserError _) {
+            return "";
+        }
+    }
+
     /** The text of a file that comes with redisha, by its absolute name. */
     public static String bundled(String name) {
         try (InputStream in = ValuesFile.class.getResourceAsStream(name)) {
@@ -274,7 +285,7 @@ public record ValuesFile(
     }
 
     private static byte[] bytes(String name, InputStream stdin) {
-        try (InputStream in = name.equals("-") ? stdin : Files.newInputStream(file(name))) {
+        try (InputStream in = name.equals("-") ? copyOf(stdin) : InputFiles.open(file(name))) {
             byte[] bytes = in.readNBytes(LARGEST + 1);
             if (bytes.length > LARGEST) {
                 throw new UserError(
@@ -284,6 +295,18 @@ public record ValuesFile(
             return bytes;
         } catch (IOException e) {
             throw UserError.cannotRead(name, e);
+        }
+    }
+
+    /** A comparison reads the values a second time. */
+    private static InputStream copyOf(InputStream stdin) throws IOException {
+        synchronized (ValuesFile.class) {
+            stdin.mark(LARGEST + 1);
+            byte[] bytes = stdin.readNBytes(LARGEST + 1);
+            if (stdin.markSupported()) {
+                stdin.reset();
+            }
+            return new ByteArrayInputStream(bytes);
         }
     }
 

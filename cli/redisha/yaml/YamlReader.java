@@ -110,7 +110,7 @@ public final class YamlReader {
      * @throws UserError also when there is no such file, or it may not be read
      */
     public static List<Tree> read(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
+        try (InputStream in = InputFiles.open(file)) {
             return read(file.toString(), in.readNBytes(SourceText.LIMIT + 1));
         } catch (IOException e) {
             throw UserError.cannotRead(file.toString(), e);
