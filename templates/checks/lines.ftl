@@ -75,7 +75,7 @@
     <@c.ofLine "preload-file", true, line, "would load that file at every start, and so erase all writes since the last one",
         "Remove it. To begin with a dump, use the section restore or 'redisha restore'."/>
   <#elseif line.name == "rdbcompression" && line.value?matches("(?i)lz4|zstd")>
-    <@c.ofLine "packed-dump", true, line, "would pack the whole dump, so that 'redisha restore' could not read it", "Write yes."/>
+    <@c.ofLine "packed-dump", true, line, "would pack the whole dump, so that 'redisha restore' could not read it", "Write \"yes\"."/>
   <#elseif line.name == "dir" && !line.value?matches(r"/data/?|\./?")>
     <#if input.redis.custom>
       <@c.ofLine "data-folder", true, line, "would move the data away from /data, where the volume is mounted", "Write dir /data."/>

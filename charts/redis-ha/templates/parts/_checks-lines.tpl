@@ -115,7 +115,7 @@
         "isError" true
         "line" .line
         "problem" "would pack the whole dump, so that 'redisha restore' could not read it"
-        "fix" "Write yes.") }}
+        "fix" "Write \"yes\".") }}
   {{- else if and (eq .line.name "dir") (not (regexMatch (printf "^(?:/data/?|\\./?)$") .line.value)) }}
     {{- if .input.redis.custom }}
       {{- include "redis-ha-2.1.0.checks-lib.ofLine" (dict

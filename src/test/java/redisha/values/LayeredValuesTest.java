@@ -43,6 +43,8 @@ class LayeredValuesTest {
         if (partsOn) {
             sets.add("backup.existingClaim=backups");
             sets.remove("backup.schedule=null");
+            // It needs Valkey, and says so.
+            sets.remove("redis.availabilityZone.enabled=true");
         }
 
         CommandRun run = CommandRun.of(

@@ -90,7 +90,7 @@ missing-file:
         - /bin/sh
         - /config/hand-over.sh
   mutants:
-    - StatefulSet/orders-redis-ha-server spec.template.spec.containers[redis].args[0]: /readonly-config/redis-start.sh
+    - StatefulSet/orders-redis-ha-server spec.template.spec.containers[redis].args[0]: /readonly-config/start_redis.sh
     - StatefulSet/orders-redis-ha-server spec.template.spec.containers[sentinel].livenessProbe.exec.command[1]: /health/sentinel_alive.sh
     - ConfigMap/orders-redis-ha-configmap data.'trigger-failover-if-master.sh': null
       ConfigMap/orders-redis-ha-scripts-member data.'trigger-failover-if-master.sh': null

@@ -85,6 +85,15 @@ final class ConsistentValues {
                 put(path, RandomYaml.write(new RandomSchema(random, text).fragmentMap(0), random));
             }
         }
+        // With some options an exporter has no user of its own, and then needs the variable.
+        if (on("passwordsAsFiles") && on("exporter.enabled")) {
+            put("passwordsAsFiles", false);
+        }
+        // Without a command, the guard's check of the data takes the place of the whole action.
+        if (get("redis.readinessProbe.override") != null
+                && get("splitBrainDetection.readinessProbe.exec.command") == null) {
+            DottedPath.remove(values, "splitBrainDetection.readinessProbe.exec");
+        }
     }
 
     long replicas() {
@@ -197,10 +206,6 @@ final class ConsistentValues {
     }
 
     private void passwords() {
-        // With some options an exporter has no user of its own, and then needs the variable.
-        if (on("passwordsAsFiles") && on("exporter.enabled")) {
-            put("passwordsAsFiles", false);
-        }
         if (on("auth") && isEmpty("existingSecret")) {
             require("redisPassword", line(text.line()));
         }
