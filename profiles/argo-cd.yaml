@@ -17,8 +17,12 @@ redis:
     save: '""'
     # Nothing is on a disk.
     appendonly: "no"
+    # A cache that is full drops entries, which all have a TTL, and goes on taking writes.
+    maxmemory-policy: volatile-lru
 
 haproxy:
+  # Argo CD connects to the Service of the proxies.
+  enabled: true
   labels:
     # The network policies of Argo CD select the proxies by this label.
     app.kubernetes.io/name: argocd-redis-ha-haproxy

@@ -28,6 +28,9 @@ profiles, in "ownProfile" what those of this chart give where a short key may wi
       {{- $part = .standsForDefaults | ternary "besideDefaults" $part }}
     {{- end }}
   {{- end }}
+  {{- if has "argo-cd" $chosen }}
+    {{- $chosen = append (without $chosen "argo-cd") "argo-cd" }}
+  {{- end }}
   {{- $_ = set . "profiles" list }}
   {{- include "redisha.short" . }}
   {{- range reverse $chosen }}

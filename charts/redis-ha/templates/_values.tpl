@@ -16,6 +16,9 @@
       {{- $part = .standsForDefaults | ternary "besideDefaults" $part }}
     {{- end }}
   {{- end }}
+  {{- if has "argo-cd" $chosen }}
+    {{- $chosen = append (without $chosen "argo-cd") "argo-cd" }}
+  {{- end }}
   {{- $_ = set . "profiles" list }}
   {{- include "redis-ha-2.1.0.short" . }}
   {{- range reverse $chosen }}

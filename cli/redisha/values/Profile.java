@@ -1,6 +1,7 @@
 package redisha.values;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,9 @@ public record Profile(String name, String summary, String text, Tree.Mapping val
 
     /** What remains of the profile redis-ha beside them: versions, objects, and a field that cannot change. */
     private static final Set<String> KEPT_OF_CHART = Set.of("image", "rbac", "podManagementPolicy");
+
+    /** Argo CD does not work without its values, so they win wherever it is named. {@code _values.tpl} does the same. */
+    private static final String LAST = "argo-cd";
 
     /** Read once, also when many releases build on them. */
     private static final Map<String, Profile> LOADED = new ConcurrentHashMap<>();
@@ -76,6 +80,7 @@ public record Profile(String name, String summary, String text, Tree.Mapping val
     public static List<Layer> layers(List<String> names) {
         return names.stream()
                 .distinct()
+                .sorted(Comparator.comparing(LAST::equals))
                 .map(Profile::named)
                 .<Layer>map(profile -> new Layer.Values(source(profile.name), profile.valuesBeside(names)))
                 .toList();

@@ -107,6 +107,24 @@ public final class ValuesReader {
         }
     }
 
+    /** The same, or it is no object, and has no keys or some of ours. */
+    public static boolean mayBeValues(String text) {
+        try {
+            return holdsValues(text)
+                    || YamlReader.read("", text).stream()
+                            .allMatch(document -> document.plain() == null
+                                    || document instanceof Tree.Mapping map
+                                            && (map.entries().isEmpty()
+                                                    || map.entries().keySet().stream()
+                                                            .anyMatch(key -> ValuesSchema.load()
+                                                                    .key(key)
+                                                                    .isPresent()))
+                                            && map.get("kind") == null);
+        } catch (UserError _) {
+            return false;
+        }
+    }
+
     /**
      * The merged values.
      *

@@ -92,7 +92,7 @@ public final class ValuesSchema {
         return path.isEmpty() ? Optional.of(root) : Optional.ofNullable(byPath.get(path));
     }
 
-    Key root() {
+    public Key root() {
         return root;
     }
 
