@@ -53,7 +53,7 @@ backend check_server_name
   srvtcpka-idle [=silence]s
   srvtcpka-intvl 1s
   srvtcpka-cnt [=silence + 1]
-  # The init container adds tcp-ut [=2 * silence + 1]s to each member, which does the same for a client that sends.
+  ## The init container adds tcp-ut [=2 * silence + 1]s to each member, which does the same for a client that sends.
 </#macro>
 <#macro front> ssl crt [=haproxy.tls.certificate]<#if haproxy.clientCa != ""> verify required ca-file [=haproxy.clientCa]</#if></#macro>
 # A member gets clients if it says that it is the master (bk_redis_master) and most Sentinels name it (check_if_redis_is_master_N).
@@ -183,6 +183,12 @@ listen health_check_http_url
   http-request set-var(txn.readers) fe_conn(ft_redis_slave)
 </#if>
   http-request return status 200 content-type text/plain lf-string "%[fe_conn(ft_redis_master)<#if haproxy.hasReadOnly>,add(txn.readers)</#if>] of [=haproxy.maxClients]\n" if { path /clients }
+</#if>
+<#if haproxy.hasTls>
+  # 'redisha status' reads how many handshakes of clients fail. It comes through a forwarded port.
+  stats uri /handshakes
+  stats scope ft_redis_master
+  http-request allow if { path_beg /handshakes } LOCALHOST
 </#if>
 <#list release.indexes as i>
   http-request set-var(txn.master) str(R[=i]) if <@elected i/>

@@ -3,4 +3,6 @@
 apiVersion: v1
 kind: ConfigMap
 <@lib.metadata name=release.names.configMap labels=release.labels.shared + texts(values.configmap.labels) annotations=lib.verbatim()/>
-data: [=node(files.main)]
+<#-- A pod tells by them whether these files are meant for it. -->
+<#assign checksums = {"members.checksum": mounts.members.checksum} + release.hasHaproxy?then({"proxies.checksum": mounts.proxies.checksum}, {})>
+data: [=node(files.main + checksums)]

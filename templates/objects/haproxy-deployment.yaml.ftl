@@ -33,7 +33,12 @@ spec:
   strategy: [=node(pods.updateStrategy)]
   </#if>
   revisionHistoryLimit: 1
-  <#if given.kind == "Deployment">
+  <#-- Each update would undo the work of an autoscaler, and Helm 4 refuses to. -->
+  <#assign hasAutoscaler = false>
+  <#list release.extraObjects as object>
+    <#assign hasAutoscaler = hasAutoscaler || text(valueAt(object, "spec.scaleTargetRef.name")) == release.names.haproxy>
+  </#list>
+  <#if given.kind == "Deployment" && (values.replicas == 0 || !hasAutoscaler)>
   replicas: [=(values.replicas == 0)?then(0, given.replicas)]
   </#if>
   selector:
@@ -74,6 +79,7 @@ spec:
             <#if values.passwordsAsFiles>
             <@lib.passwords/>
             </#if>
+            <@lib.templateFiles of=mounts.proxies/>
           resources: [=node(given.init.resources!{})]
           <@lib.securityContext of=pods/>
           volumeMounts:

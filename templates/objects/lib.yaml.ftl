@@ -282,6 +282,14 @@ metadata:
               </#list>
 </#macro>
 
+<#-- A checksum, and the configuration that an init container takes if the ConfigMap has another checksum by then. -->
+<#macro templateFiles of>
+            <#if of.files != "">
+            - name: TEMPLATE_FILES
+              value: [=of.checksum + " " + of.files]
+            </#if>
+</#macro>
+
 <#-- A probe as the user has written it. Behind a key that is a variable, the chart would write it in one line. -->
 <#macro copiedProbe kind probe>
           <#if kind == "livenessProbe">

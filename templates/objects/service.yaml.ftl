@@ -8,4 +8,4 @@ spec:
   clusterIP: None
   <@lib.memberFamilies/>
   <@lib.memberPorts exporterPort="http-exporter-port"/>
-  selector: [=node(release.labels.redisSelector)]
+  selector: [=node(release.labels.redisMembers)]

@@ -201,6 +201,7 @@ spec:
             <@lib.podNamespace/>
             <@lib.sentinelIds/>
             <@lib.passwords/>
+            <@lib.templateFiles of=mounts.members/>
           resources: [=node(values.init.resources!{})]
           <@lib.securityContext of=pods/>
           volumeMounts:

@@ -124,6 +124,7 @@ scripts:
   # It is applied last: a member that finds it has all its other scripts too.
   member:
     - scripts/lib/own_copy.sh
+    - scripts/settings/live_lines.awk
     - scripts/state/door.sh
     - scripts/state/mark.sh
     - scripts/state/processes.sh

@@ -22,6 +22,8 @@
 <#assign redisMembers = {"release": names.release, "app": names.app, names.full: "replica"}>
 <#assign haproxyService = {"app": names.haproxyApp, "release": names.release}>
 <#assign haproxyMembers = haproxyService + {"component": "haproxy"}>
+<#-- Names the data set that a pod serves. Pods of 2.0.0 lack it, so a Service can select by it only in a version that cannot update them. -->
+<#assign dataSet = {"redisha.dev/stateful-set": names.server}>
 <#assign object = withCommon(ofObject(names.app), "redis")>
 <@derive labels = {
     "redisSelector": {"release": names.release, "app": names.app},
@@ -38,5 +40,5 @@
     "haproxyShared": withCommon(ofObject(names.full), "haproxy"),
     "testPod": withCommon(ofObject(names.app + "-test"), "test"),
     "backup": withCommon(ofObject(names.full + "-backup"), "backup"),
-    "redisPods": withCommon(completed(redisMembers, texts(values.labels)), "redis"),
-    "haproxyPods": withCommon(completed(haproxyMembers, texts(values.haproxy.labels)), "haproxy")}/>
+    "redisPods": withCommon(completed(redisMembers + dataSet, texts(values.labels)), "redis"),
+    "haproxyPods": withCommon(completed(haproxyMembers + dataSet, texts(values.haproxy.labels)), "haproxy")}/>

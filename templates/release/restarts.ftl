@@ -1,9 +1,19 @@
-<#-- Sets the members of "mounts": which scripts each kind of pod mounts, and the checksum that restarts it when something changes
-     that it reads only at its start. The record render.Mounts describes them. -->
+<#-- Sets the members of "mounts": which scripts each kind of pod mounts, and what its template carries of the files that it reads only
+     at its start. Their checksum restarts it, and with their copy it can be made again after the ConfigMap has changed. The record
+     render.Mounts describes them. -->
+
+<#-- More tools read pods than ConfigMaps, so nothing is copied where the user may have written a password into a file. -->
+<#function mayHavePassword file content>
+  <#return (file == "haproxy.cfg")?then(
+      release.hasHaproxy && [text(values.haproxy.customConfig), text(values.haproxy.globalConfig), text(values.haproxy.extraConfig)]?join("\n")
+          ?replace(r"(?i)(auth )?\$\W?(SENTINEL)?AUTH\b", "", "r")?matches(r"(?is).*(auth|pass|secret|token).*"),
+      file?ends_with(".conf") && ("\n" + content)?replace(r"(?m)^[\w .-]* \W?replace-default-(sentinel-)?auth\W?$", "", "r")?matches(
+          r"(?is).*\n[\s#]*(sentinel\s+)?(\S*(pass|masterauth|primaryauth|secret|token)|user\s|rename-command\s+\S+\s+\W?\w|loadmodule[ \t]+\S+[ \t]+\S).*"))>
+</#function>
 
 <#-- The same texts must give the same checksum in every version, or an upgrade would restart the pods for nothing. -->
 <#macro deriveMounts name uses otherTexts>
-  <#assign parts = [], purposes = []>
+  <#assign parts = [], purposes = [], packed = [], isPrivate = false>
   <#list uses.read as file>
     <#assign content = files.main[file]!"">
     <#-- The lines that reach a running server restart no pod. -->
@@ -11,6 +21,11 @@
       <#assign content = ("\n" + content)?replace(liveLines[file], "", "r")>
     </#if>
     <#assign parts = parts + [content]>
+    <#-- In Base64, no tool takes a part of it for a variable of its own. Of the comments in haproxy.cfg, only those with ## stay. -->
+    <#if files.main[file]??>
+      <#assign needed = (file == "haproxy.cfg")?then(text(content)?replace(r"(?m)^ *# .*\n", "", "r"), content)>
+      <#assign packed = packed + [file + ":" + base64(needed)], isPrivate = isPrivate || mayHavePassword(file, text(content))>
+    </#if>
   </#list>
   <#list uses.mount as purpose>
     <#if files.scripts[purpose]??>
@@ -20,7 +35,9 @@
       </#list>
     </#if>
   </#list>
-  <@put into = mounts key = name value = {"scripts": purposes, "checksum": sha256((parts + otherTexts)?join("\n"))}/>
+  <#-- Linux starts no program with a variable of 128 KiB. -->
+  <#assign copy = (isPrivate || packed?join(" ")?length gte 131000)?then("", packed?join(" "))>
+  <@put into = mounts key = name value = {"scripts": purposes, "checksum": sha256((parts + otherTexts)?join("\n")), "files": copy}/>
 </#macro>
 
 <#assign ofMembers = []>

@@ -8,4 +8,7 @@ kind: ConfigMap
     "labels" (include "redis-ha-2.1.0.merge" (list .derived.labels.shared (.Values.configmap.labels | default dict)) | fromJson)
     "annotations" (dict "kustomize.toolkit.fluxcd.io/substitute" "disabled")
     "namespace" .derived.names.namespace) }}
-data: {{- include "redis-ha-2.1.0.yaml" .configFiles.main | nindent 2 }}
+{{- $checksums := include "redis-ha-2.1.0.merge" (list
+    (dict "members.checksum" .mounts.members.checksum)
+    (ternary (dict "proxies.checksum" .mounts.proxies.checksum) dict .derived.hasHaproxy)) | fromJson }}
+data: {{- include "redis-ha-2.1.0.yaml" (include "redis-ha-2.1.0.merge" (list .configFiles.main $checksums) | fromJson) | nindent 2 }}

@@ -22,7 +22,14 @@ spec:
   strategy: {{- include "redis-ha-2.1.0.yaml" $pods.updateStrategy | nindent 4 }}
   {{- end }}
   revisionHistoryLimit: 1
-  {{- if eq $given.kind "Deployment" }}
+  {{- $hasAutoscaler := false }}
+  {{- range $object := .derived.extraObjects }}
+    {{- $hasAutoscaler = or
+        $hasAutoscaler
+        (eq (list (include "redis-ha-2.1.0.valueAt" (list $object "spec.scaleTargetRef.name") | fromJsonArray | first) | join "")
+          $.derived.names.haproxy) }}
+  {{- end }}
+  {{- if and (eq $given.kind "Deployment") (or (eq .Values.replicas 0) (not $hasAutoscaler)) }}
   replicas: {{ ternary 0 $given.replicas (eq .Values.replicas 0) }}
   {{- end }}
   selector:
@@ -76,6 +83,7 @@ spec:
             {{- if .Values.passwordsAsFiles }}
             {{- include "redis-ha-2.1.0.lib.passwords" . }}
             {{- end }}
+            {{- include "redis-ha-2.1.0.lib.templateFiles" (dict "of" .mounts.proxies) }}
           resources: {{- include "redis-ha-2.1.0.yaml" ($given.init.resources | default dict) | nindent 12 }}
           {{- include "redis-ha-2.1.0.lib.securityContext" (dict "of" $pods "custom" false "Values" .Values) }}
           volumeMounts:

@@ -18,4 +18,4 @@ spec:
   clusterIP: None
   {{- include "redis-ha-2.1.0.lib.memberFamilies" . }}
   {{- include "redis-ha-2.1.0.lib.memberPorts" (dict "exporterPort" "http-exporter-port" "derived" .derived "Values" .Values) }}
-  selector: {{- include "redis-ha-2.1.0.yaml" .derived.labels.redisSelector | nindent 4 }}
+  selector: {{- include "redis-ha-2.1.0.yaml" .derived.labels.redisMembers | nindent 4 }}

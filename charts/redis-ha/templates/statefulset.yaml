@@ -128,6 +128,7 @@ spec:
             {{- include "redis-ha-2.1.0.lib.podNamespace" . }}
             {{- include "redis-ha-2.1.0.lib.sentinelIds" . }}
             {{- include "redis-ha-2.1.0.lib.passwords" . }}
+            {{- include "redis-ha-2.1.0.lib.templateFiles" (dict "of" .mounts.members) }}
           resources: {{- include "redis-ha-2.1.0.yaml" (.Values.init.resources | default dict) | nindent 12 }}
           {{- include "redis-ha-2.1.0.lib.securityContext" (dict "of" $pods "custom" false "Values" .Values) }}
           volumeMounts:

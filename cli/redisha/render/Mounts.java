@@ -12,8 +12,9 @@ public record Mounts(OfPods members, OfPods proxies) {
     /**
      * @param scripts the purposes whose ConfigMaps the pods mount
      * @param checksum the annotation that restarts them when something changes that they read only at their start
+     * @param files the configuration that their template carries, as words {@code NAME:BASE64}; empty if it carries none
      */
-    public record OfPods(List<String> scripts, String checksum) {}
+    public record OfPods(List<String> scripts, String checksum, String files) {}
 
     static Mounts of(Release release, ConfigFiles files) {
         // Go knows only the line feed as the end of a line.

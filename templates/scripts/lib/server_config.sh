@@ -30,14 +30,24 @@ with_passwords() {
     ' "$1"
 }
 
-# is_outdated: whether the ConfigMap has other settings than this pod. It is then meant for the pod that will replace this one.
-is_outdated() {
-    [ "$(cat /readonly-config/settings.sh)" != "$(cat "${SCRIPTS:-/readonly-config}/settings.sh")" ]
+# has_changed FILE: whether the ConfigMap has another text than this pod. It is then meant for the pod that will replace this one.
+has_changed() {
+    [ "$(cat "/readonly-config/$1" 2>/dev/null)" != "$(cat "${SCRIPTS:-/readonly-config}/$1" 2>/dev/null)" ]
 }
 
-# config_file redis|sentinel: the ConfigMap's while it is meant for this pod, so that a correction reaches a server that cannot start.
+# has_started_twice: /data/conf/starts has a line for each start since Redis was last healthy.
+has_started_twice() {
+    [ -n "$(sed -n 2p /data/conf/starts 2>/dev/null)" ]
+}
+
+# config_file redis|sentinel: the ConfigMap's while it is meant for this pod. A Redis that keeps failing gets the next one too, if
+# its ports and logins are the same: that may be the correction, and a rollout does not reach a pod while others are down.
 config_file() {
-    if is_outdated; then echo "$SCRIPTS/$1.conf"; else echo "/readonly-config/$1.conf"; fi
+    if has_changed settings.sh || { has_changed members.checksum && ! has_started_twice; }; then
+        echo "$SCRIPTS/$1.conf"
+    else
+        echo "/readonly-config/$1.conf"
+    fi
 }
 
 # server_config redis|sentinel: the part of its configuration that comes from the values.

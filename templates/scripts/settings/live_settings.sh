@@ -37,14 +37,16 @@ follow_settings() {
     while sleep 4; do
         wanted=$(live_values /readonly-config/sentinel.conf) || continue
         if [ "$wanted" = "$settled" ]; then continue; fi
-        if is_outdated || [ "$(cat /readonly-config/live_list.sh 2>&1)" != "$(cat "$SCRIPTS/live_list.sh")" ]; then
+        if has_changed settings.sh || has_changed live_list.sh; then
             if [ -z "$told" ]; then echo "Changed settings wait for the pod that will replace this one"; fi
             told=yes
             continue
         fi
         settled=
-        # Redis starts from this copy once the pod is outdated.
-        if cp -f /readonly-config/redis.conf "$SCRIPTS/next.conf"; then mv -f "$SCRIPTS/next.conf" "$SCRIPTS/redis.conf"; fi
+        # Redis starts from this copy once the ConfigMap is meant for the next pod.
+        if LIST=$LIVE_LIST awk -f "$SCRIPTS/live_lines.awk" "$SCRIPTS/redis.conf" /readonly-config/redis.conf >"$SCRIPTS/next.conf"; then
+            mv -f "$SCRIPTS/next.conf" "$SCRIPTS/redis.conf"
+        fi
         state=$(send_changes "$wanted")
         if store_line $LIVE_STATE "$state" && ! grep -q '|$' $LIVE_STATE; then settled=$wanted; fi
     done

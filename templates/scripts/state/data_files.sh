@@ -92,11 +92,6 @@ prepare_files() {
     fi
 }
 
-# has_started_twice: /data/conf/starts has a line for each start since Redis was last healthy.
-has_started_twice() {
-    [ -n "$(sed -n 2p /data/conf/starts 2>/dev/null)" ]
-}
-
 # check_files: writes /data/conf/damaged if Redis' own tool rejects what Redis would load.
 check_files() {
     local tool=redis-check-aof file status=0

@@ -134,7 +134,7 @@ listen lua_to_{{ include "redis-ha-2.1.0.shellWord" .kind }}
   srvtcpka-idle {{ $silence }}s
   srvtcpka-intvl 1s
   srvtcpka-cnt {{ add $silence 1 }}
-  # The init container adds tcp-ut {{ add (mul 2 $silence) 1 }}s to each member, which does the same for a client that sends.
+  ## The init container adds tcp-ut {{ add (mul 2 $silence) 1 }}s to each member, which does the same for a client that sends.
 {{- end }}
 
 {{- define "redis-ha-2.1.0.haproxy.maxclients" }}
@@ -290,6 +290,12 @@ listen health_check_http_url
 {{- end }}
   http-request return status 200 content-type text/plain lf-string "%[fe_conn(ft_redis_master)
       {{- if $haproxy.hasReadOnly }},add(txn.readers){{ end }}] of {{ $haproxy.maxClients }}\n" if { path /clients }
+{{- end }}
+{{- if $haproxy.hasTls }}
+  # 'redisha status' reads how many handshakes of clients fail. It comes through a forwarded port.
+  stats uri /handshakes
+  stats scope ft_redis_master
+  http-request allow if { path_beg /handshakes } LOCALHOST
 {{- end }}
 {{- range $i := .derived.indexes }}
   http-request set-var(txn.master) str(R{{ $i }}) if {{ include "redis-ha-2.1.0.haproxy.elected" (dict "i" $i) }}

@@ -318,6 +318,13 @@ metadata:
             {{- end }}
 {{- end }}
 
+{{- define "redis-ha-2.1.0.lib.templateFiles" }}
+            {{- if ne .of.files "" }}
+            - name: TEMPLATE_FILES
+              value: {{ printf "%v %v" .of.checksum .of.files | quote }}
+            {{- end }}
+{{- end }}
+
 {{- define "redis-ha-2.1.0.lib.securityContext" }}
           securityContext: {{- include "redis-ha-2.1.0.yaml" (include "redis-ha-2.1.0.merge" (list
               (ternary (dict "readOnlyRootFilesystem" true) dict (and .Values.readOnlyRoot (not .custom)))

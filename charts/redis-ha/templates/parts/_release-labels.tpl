@@ -27,6 +27,7 @@
 {{- $redisMembers := dict "release" $names.release "app" $names.app $names.full "replica" }}
 {{- $haproxyService := dict "app" $names.haproxyApp "release" $names.release }}
 {{- $haproxyMembers := include "redis-ha-2.1.0.merge" (list $haproxyService (dict "component" "haproxy")) | fromJson }}
+{{- $dataSet := dict "redisha.dev/stateful-set" $names.server }}
 {{- $object := include "redis-ha-2.1.0.release-labels.withCommon" (dict
     "labels" (include "redis-ha-2.1.0.release-labels.ofObject" (dict "app" $names.app "names" $names) | fromJson)
     "component" "redis"
@@ -69,14 +70,15 @@
       "Values" .Values
       "names" $names) | fromJson)
     "redisPods" (include "redis-ha-2.1.0.release-labels.withCommon" (dict
-      "labels"
-      (include "redis-ha-2.1.0.release-labels.completed" (dict "labels" $redisMembers "others" (.Values.labels | default dict)) | fromJson)
+      "labels" (include "redis-ha-2.1.0.release-labels.completed" (dict
+        "labels" (include "redis-ha-2.1.0.merge" (list $redisMembers $dataSet) | fromJson)
+        "others" (.Values.labels | default dict)) | fromJson)
       "component" "redis"
       "Values" .Values
       "names" $names) | fromJson)
     "haproxyPods" (include "redis-ha-2.1.0.release-labels.withCommon" (dict
       "labels" (include "redis-ha-2.1.0.release-labels.completed" (dict
-        "labels" $haproxyMembers
+        "labels" (include "redis-ha-2.1.0.merge" (list $haproxyMembers $dataSet) | fromJson)
         "others" (.Values.haproxy.labels | default dict)) | fromJson)
       "component" "haproxy"
       "Values" .Values

@@ -1,6 +1,7 @@
 package redisha.capacity.schedule;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -41,11 +42,21 @@ public final class ReleasePodsReader {
     private final List<Claim> claims = new ArrayList<>();
     private final List<Selector> services;
 
+    /** By the name of the workload. */
+    private final Map<String, Integer> fewestOfAutoscalers = new HashMap<>();
+
     private ReleasePodsReader(List<Manifest> manifests, String defaultNamespace, int minor, Admission admission) {
         this.defaultNamespace = defaultNamespace;
         this.minor = minor;
         this.admission = admission;
         this.podReader = new PodReader(minor >= LABEL_KEYS_IN_AFFINITY, admission);
+        manifests.stream()
+                .map(each -> each.at("spec"))
+                .filter(spec -> spec.at("scaleTargetRef").exists())
+                .forEach(spec -> fewestOfAutoscalers.put(
+                        spec.at("scaleTargetRef", "name").textOrEmpty(),
+                        spec.at("minReplicas")
+                                .integerOr(spec.at("minReplicaCount").integerOr(1))));
         this.services = manifests.stream()
                 .filter(each -> each.kind().equals("Service")
                         && !each.at("spec", "selector").isEmptyOrAbsent())
@@ -313,8 +324,9 @@ public final class ReleasePodsReader {
                 IntOrPercent.at(budget.at("spec", "maxUnavailable")));
     }
 
-    private static int replicas(Manifest workload) {
-        int replicas = Math.max(0, workload.at("spec", "replicas").integerOr(1));
+    private int replicas(Manifest workload) {
+        int replicas = Math.max(
+                0, workload.at("spec", "replicas").integerOr(fewestOfAutoscalers.getOrDefault(workload.name(), 1)));
         if (replicas > MOST) {
             throw new UserError(
                     workload.id() + " spec.replicas: " + replicas + " pods are more than can be placed",

@@ -135,6 +135,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
   own_copy.sh: the script
+  live_lines.awk: the script
   door.sh: the script
   mark.sh: the script
   processes.sh: the script
@@ -262,6 +263,7 @@ data:
   trigger-failover-if-master.sh: the script
   redis-start.sh: the script
   adopted_member.sh: the script
+  members.checksum: the checksum
 ---
 # Source: redisha/role.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -330,6 +332,7 @@ spec:
   selector:
     release: RELEASE
     app: redis-ha
+    redis-ha: replica
 ---
 # Source: redisha/announce-service.yaml
 apiVersion: v1
@@ -441,6 +444,7 @@ spec:
         release: RELEASE
         app: redis-ha
         redis-ha: replica
+        redisha.dev/stateful-set: redis-ha-server
       annotations:
         checksum/init-config: the checksum
     spec:
@@ -479,6 +483,8 @@ spec:
           value: bc16ddc9a19ce8f3ff5ec8f31a2d6b94436af8a3
         - name: SENTINEL_ID_2
           value: ce2a8c84e9e96e3cf079fafb2ad20bcde4a7b533
+        - name: TEMPLATE_FILES
+          value: the copy
         resources: {}
         securityContext:
           runAsUser: 1000

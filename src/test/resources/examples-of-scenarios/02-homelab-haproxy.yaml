@@ -158,6 +158,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
   own_copy.sh: the script
+  live_lines.awk: the script
   door.sh: the script
   mark.sh: the script
   processes.sh: the script
@@ -472,7 +473,7 @@ data:
       srvtcpka-idle 4s
       srvtcpka-intvl 1s
       srvtcpka-cnt 5
-      # The init container adds tcp-ut 9s to each member, which does the same for a client that sends.
+      ## The init container adds tcp-ut 9s to each member, which does the same for a client that sends.
     .if feature(LUA)
       # Lua keeps this limit a little below maxclients of Redis, so that checks, Sentinels and replicas still get in.
       tcp-request content lua.refuse master if { be_conn(bk_redis_master),sub(proc.limit_master) gt 0 }
@@ -500,6 +501,8 @@ data:
   redis-start.sh: the script
   adopted_member.sh: the script
   haproxy_init.sh: the script
+  members.checksum: the checksum
+  proxies.checksum: the checksum
 ---
 # Source: redisha/role.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -612,6 +615,7 @@ spec:
   selector:
     release: RELEASE
     app: redis-ha
+    RELEASE-redis-ha: replica
 ---
 # Source: redisha/announce-service.yaml
 apiVersion: v1
@@ -744,6 +748,7 @@ spec:
         app: redis-ha-haproxy
         release: RELEASE
         component: haproxy
+        redisha.dev/stateful-set: RELEASE-redis-ha-server
       annotations:
         checksum/config: the checksum
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: data,shared-socket
@@ -782,6 +787,8 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
+        - name: TEMPLATE_FILES
+          value: the copy
         resources: {}
         securityContext:
           runAsNonRoot: true
@@ -882,6 +889,7 @@ spec:
         release: RELEASE
         app: redis-ha
         RELEASE-redis-ha: replica
+        redisha.dev/stateful-set: RELEASE-redis-ha-server
       annotations:
         checksum/init-config: the checksum
     spec:
@@ -922,6 +930,8 @@ spec:
           value: 09ffed4575ca2e14fcccfcc367813df22ca063db
         - name: SENTINEL_ID_2
           value: 1889f27c9b3410288d50660c430d544cbd72dc64
+        - name: TEMPLATE_FILES
+          value: the copy
         resources: {}
         securityContext:
           runAsUser: 1000

@@ -156,6 +156,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
   own_copy.sh: the script
+  live_lines.awk: the script
   door.sh: the script
   mark.sh: the script
   processes.sh: the script
@@ -303,6 +304,7 @@ data:
   trigger-failover-if-master.sh: the script
   redis-start.sh: the script
   adopted_member.sh: the script
+  members.checksum: the checksum
 ---
 # Source: redisha/role.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -376,6 +378,7 @@ spec:
   selector:
     release: RELEASE
     app: redis-ha
+    RELEASE-redis-ha: replica
 ---
 # Source: redisha/announce-service.yaml
 apiVersion: v1
@@ -499,6 +502,7 @@ spec:
         release: RELEASE
         app: redis-ha
         RELEASE-redis-ha: replica
+        redisha.dev/stateful-set: RELEASE-redis-ha-server
       annotations:
         checksum/init-config: the checksum
         prometheus.io/port: "9121"
@@ -550,6 +554,8 @@ spec:
             secretKeyRef:
               name: secure-sentinel
               key: sentinel-password
+        - name: TEMPLATE_FILES
+          value: the copy
         resources: {}
         securityContext:
           runAsUser: 1000

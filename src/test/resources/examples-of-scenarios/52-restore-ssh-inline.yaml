@@ -135,6 +135,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
   own_copy.sh: the script
+  live_lines.awk: the script
   door.sh: the script
   mark.sh: the script
   processes.sh: the script
@@ -276,6 +277,7 @@ data:
   trigger-failover-if-master.sh: the script
   redis-start.sh: the script
   adopted_member.sh: the script
+  members.checksum: the checksum
 ---
 # Source: redisha/role.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -344,6 +346,7 @@ spec:
   selector:
     release: RELEASE
     app: redis-ha
+    RELEASE-redis-ha: replica
 ---
 # Source: redisha/announce-service.yaml
 apiVersion: v1
@@ -455,6 +458,7 @@ spec:
         release: RELEASE
         app: redis-ha
         RELEASE-redis-ha: replica
+        redisha.dev/stateful-set: RELEASE-redis-ha-server
       annotations:
         checksum/init-config: the checksum
     spec:
@@ -493,6 +497,8 @@ spec:
           value: 00363593f9f01d428461461c6f7a7095a603af9e
         - name: SENTINEL_ID_2
           value: 8b133fe7db43af28be04727a39416893fbe7c69d
+        - name: TEMPLATE_FILES
+          value: the copy
         resources: {}
         securityContext:
           runAsUser: 1000

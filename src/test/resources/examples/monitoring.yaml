@@ -199,6 +199,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
   own_copy.sh: the script
+  live_lines.awk: the script
   door.sh: the script
   mark.sh: the script
   processes.sh: the script
@@ -613,7 +614,7 @@ data:
       srvtcpka-idle 5s
       srvtcpka-intvl 1s
       srvtcpka-cnt 6
-      # The init container adds tcp-ut 11s to each member, which does the same for a client that sends.
+      ## The init container adds tcp-ut 11s to each member, which does the same for a client that sends.
     .if feature(LUA)
       # Lua keeps this limit a little below maxclients of Redis, so that checks, Sentinels and replicas still get in.
       tcp-request content lua.refuse master if { be_conn(bk_redis_master),sub(proc.limit_master) gt 0 }
@@ -650,6 +651,8 @@ data:
   redis-start.sh: the script
   adopted_member.sh: the script
   haproxy_init.sh: the script
+  members.checksum: the checksum
+  proxies.checksum: the checksum
 ---
 # Source: redisha/service.yaml
 apiVersion: v1
@@ -685,6 +688,7 @@ spec:
   selector:
     release: metrics
     app: redis-ha
+    metrics-redis-ha: replica
 ---
 # Source: redisha/announce-service.yaml
 apiVersion: v1
@@ -856,6 +860,7 @@ spec:
         app: redis-ha-haproxy
         release: metrics
         component: haproxy
+        redisha.dev/stateful-set: metrics-redis-ha-server
         app.kubernetes.io/name: redis-ha
         app.kubernetes.io/instance: metrics
         app.kubernetes.io/component: haproxy
@@ -897,6 +902,8 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
+        - name: TEMPLATE_FILES
+          value: the copy
         resources:
           requests:
             cpu: 10m
@@ -1045,6 +1052,7 @@ spec:
         release: metrics
         app: redis-ha
         metrics-redis-ha: replica
+        redisha.dev/stateful-set: metrics-redis-ha-server
         app.kubernetes.io/name: redis-ha
         app.kubernetes.io/instance: metrics
         app.kubernetes.io/component: redis
@@ -1092,6 +1100,8 @@ spec:
             secretKeyRef:
               name: metrics-redis-ha
               key: auth
+        - name: TEMPLATE_FILES
+          value: the copy
         resources:
           requests:
             cpu: 10m

@@ -219,6 +219,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
   own_copy.sh: the script
+  live_lines.awk: the script
   door.sh: the script
   mark.sh: the script
   processes.sh: the script
@@ -859,6 +860,10 @@ data:
       monitor-uri /healthz
       option dontlognull
       http-request return status 200 content-type text/plain lf-string "%[fe_conn(ft_redis_master)] of 4096\n" if { path /clients }
+      # 'redisha status' reads how many handshakes of clients fail. It comes through a forwarded port.
+      stats uri /handshakes
+      stats scope ft_redis_master
+      http-request allow if { path_beg /handshakes } LOCALHOST
       http-request set-var(txn.master) str(R0) if "${ELECTED_0[*]}"
       http-request set-var(txn.master) str(R1) if "${ELECTED_1[*]}"
       http-request set-var(txn.master) str(R2) if "${ELECTED_2[*]}"
@@ -997,7 +1002,7 @@ data:
       srvtcpka-idle 5s
       srvtcpka-intvl 1s
       srvtcpka-cnt 6
-      # The init container adds tcp-ut 11s to each member, which does the same for a client that sends.
+      ## The init container adds tcp-ut 11s to each member, which does the same for a client that sends.
     .if feature(LUA)
       # Lua keeps this limit a little below maxclients of Redis, so that checks, Sentinels and replicas still get in.
       tcp-request content lua.refuse master if { be_conn(bk_redis_master),sub(proc.limit_master) gt 0 }
@@ -1044,6 +1049,8 @@ data:
   redis-start.sh: the script
   adopted_member.sh: the script
   haproxy_init.sh: the script
+  members.checksum: the checksum
+  proxies.checksum: the checksum
 ---
 # Source: redisha/service.yaml
 apiVersion: v1
@@ -1079,6 +1086,7 @@ spec:
   selector:
     release: cache
     app: redis-ha
+    cache-redis-ha: replica
 ---
 # Source: redisha/announce-service.yaml
 apiVersion: v1
@@ -1250,6 +1258,7 @@ spec:
         app: redis-ha-haproxy
         release: cache
         component: haproxy
+        redisha.dev/stateful-set: cache-redis-ha-server
         app.kubernetes.io/name: redis-ha
         app.kubernetes.io/instance: cache
         app.kubernetes.io/component: haproxy
@@ -1300,6 +1309,8 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
+        - name: TEMPLATE_FILES
+          value: the copy
         resources:
           requests:
             cpu: 10m
@@ -1465,6 +1476,7 @@ spec:
         release: cache
         app: redis-ha
         cache-redis-ha: replica
+        redisha.dev/stateful-set: cache-redis-ha-server
         app.kubernetes.io/name: redis-ha
         app.kubernetes.io/instance: cache
         app.kubernetes.io/component: redis
@@ -1526,6 +1538,8 @@ spec:
             secretKeyRef:
               name: redis-password
               key: password
+        - name: TEMPLATE_FILES
+          value: the copy
         resources:
           requests:
             cpu: 10m

@@ -199,6 +199,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
   own_copy.sh: the script
+  live_lines.awk: the script
   door.sh: the script
   mark.sh: the script
   processes.sh: the script
@@ -612,7 +613,7 @@ data:
       srvtcpka-idle 5s
       srvtcpka-intvl 1s
       srvtcpka-cnt 6
-      # The init container adds tcp-ut 11s to each member, which does the same for a client that sends.
+      ## The init container adds tcp-ut 11s to each member, which does the same for a client that sends.
     .if feature(LUA)
       # Lua keeps this limit a little below maxclients of Redis, so that checks, Sentinels and replicas still get in.
       tcp-request content lua.refuse master if { be_conn(bk_redis_master),sub(proc.limit_master) gt 0 }
@@ -640,6 +641,8 @@ data:
   redis-start.sh: the script
   adopted_member.sh: the script
   haproxy_init.sh: the script
+  members.checksum: the checksum
+  proxies.checksum: the checksum
 ---
 # Source: redisha/service.yaml
 apiVersion: v1
@@ -670,6 +673,7 @@ spec:
   selector:
     release: redis-ha
     app: redis-ha
+    redis-ha: replica
 ---
 # Source: redisha/announce-service.yaml
 apiVersion: v1
@@ -825,6 +829,7 @@ spec:
         app: redis-ha-haproxy
         release: redis-ha
         component: haproxy
+        redisha.dev/stateful-set: redis-ha-server
         app.kubernetes.io/name: redis-ha
         app.kubernetes.io/instance: redis-ha
         app.kubernetes.io/component: haproxy
@@ -866,6 +871,8 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
+        - name: TEMPLATE_FILES
+          value: the copy
         resources: {}
         securityContext:
           readOnlyRootFilesystem: true
@@ -1005,6 +1012,7 @@ spec:
         release: redis-ha
         app: redis-ha
         redis-ha: replica
+        redisha.dev/stateful-set: redis-ha-server
         app.kubernetes.io/name: redis-ha
         app.kubernetes.io/instance: redis-ha
         app.kubernetes.io/component: redis
@@ -1052,6 +1060,8 @@ spec:
             secretKeyRef:
               name: redis-ha
               key: auth
+        - name: TEMPLATE_FILES
+          value: the copy
         resources: {}
         securityContext:
           readOnlyRootFilesystem: true

@@ -3,7 +3,17 @@
 # shellcheck disable=SC3043,SC1091
 set -eu
 export LC_ALL=C
-. /readonly/settings.sh
+
+
+CONFIG=/readonly
+if [ -n "${TEMPLATE_FILES-}" ] && [ -e $CONFIG/proxies.checksum ] && [ "${TEMPLATE_FILES%% *}" != "$(cat $CONFIG/proxies.checksum)" ] &&
+    command -v base64 >/dev/null; then
+    echo "The ConfigMap is meant for other pods, so this one starts with the configuration of its template."
+    CONFIG=/data/template
+    mkdir -p $CONFIG
+    for file in ${TEMPLATE_FILES#* }; do echo "${file#*:}" | base64 -d >"$CONFIG/${file%%:*}"; done
+fi
+. $CONFIG/settings.sh
 
 
 PATIENCE=15
@@ -33,9 +43,10 @@ check_name() {
 }
 
 check_passwords() {
+    if [ ! -e /readonly/passwords.sh ]; then return 0; fi
+    . /readonly/passwords.sh
     if [ -e /readonly/secret_settings.sh ]; then
         . /readonly/secret_settings.sh
-        . /readonly/passwords.sh
         each_password check_mounted
     fi
 }
@@ -49,7 +60,7 @@ check_certificates() {
     local file
     for file in $TLS_CERT $TLS_KEY $TLS_CA; do
 
-        if [ "$file" = "$TLS_CA" ] && ! grep -qF "$file" /readonly/haproxy.cfg; then continue; fi
+        if [ "$file" = "$TLS_CA" ] && ! grep -qF "$file" $CONFIG/haproxy.cfg; then continue; fi
         if [ ! -s "$file" ]; then
             stop "The Secret ${TLS_SECRET-} has nothing in its key ${file##*/}. Add it, or name the keys of the certificate, its" \
                 "private key and the CA in tls.certFile, tls.keyFile and tls.caCertFile."
@@ -110,14 +121,14 @@ check_majority() {
 
 edits() {
     local index address name family seconds
-    seconds=$(sed -n 's/^  # The init container adds tcp-ut \([0-9]*\)s.*/\1/p' /readonly/haproxy.cfg | head -n 1)
+    seconds=$(sed -n 's/^  ##* The init container adds tcp-ut \([0-9]*\)s.*/\1/p' $CONFIG/haproxy.cfg | head -n 1)
     printf '%s\n' "s/\\($FULL_NAME-announce-[0-9]*\\)[.]${RENDERED_NAMESPACE}[.]svc/\\1.$OWN_NAMESPACE.svc/g"
     echo "s/[.]${OWN_NAMESPACE}[.]svc:/.$OWN_NAMESPACE.svc$DOMAIN:/g"
     echo "s/[.]${RENDERED_NAMESPACE}[.]svc:/.$RENDERED_NAMESPACE.svc$DOMAIN:/g"
     echo "$1" | while read -r index address; do
         name=$FULL_NAME-announce-$index.$OWN_NAMESPACE.svc
 
-        if grep -q '^resolvers kubernetes$' /readonly/haproxy.cfg; then
+        if grep -q '^resolvers kubernetes$' $CONFIG/haproxy.cfg; then
             echo "s/^  server R$index $name$DOMAIN:[0-9]*\$/& init-addr $address/"
         fi
 
@@ -148,7 +159,7 @@ check_name
 check_passwords
 
 
-RENDERED_NAMESPACE=$(unset POD_NAMESPACE && . /readonly/settings.sh && echo "$NAMESPACE")
+RENDERED_NAMESPACE=$(unset POD_NAMESPACE && . $CONFIG/settings.sh && echo "$NAMESPACE")
 OWN_NAMESPACE=${POD_NAMESPACE:-$RENDERED_NAMESPACE}
 DOMAIN=$(cluster_domain)
 ADDRESSES=$(await_addresses)
@@ -156,7 +167,7 @@ check_majority "$ADDRESSES"
 {
     password_setting AUTH "${AUTH_FILE-}"
     password_setting SENTINELAUTH "${SENTINELAUTH_FILE-}"
-    sed "$(edits "$ADDRESSES"; listener_edits)" /readonly/haproxy.cfg
+    sed "$(edits "$ADDRESSES"; listener_edits)" $CONFIG/haproxy.cfg
 } >/data/haproxy.cfg
 for file in /readonly/haproxy_*.lua; do
     cat "$file" >"/data/${file##*/}"

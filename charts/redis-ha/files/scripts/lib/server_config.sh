@@ -31,13 +31,23 @@ with_passwords() {
 }
 
 
-is_outdated() {
-    [ "$(cat /readonly-config/settings.sh)" != "$(cat "${SCRIPTS:-/readonly-config}/settings.sh")" ]
+has_changed() {
+    [ "$(cat "/readonly-config/$1" 2>/dev/null)" != "$(cat "${SCRIPTS:-/readonly-config}/$1" 2>/dev/null)" ]
 }
 
 
+has_started_twice() {
+    [ -n "$(sed -n 2p /data/conf/starts 2>/dev/null)" ]
+}
+
+
+
 config_file() {
-    if is_outdated; then echo "$SCRIPTS/$1.conf"; else echo "/readonly-config/$1.conf"; fi
+    if has_changed settings.sh || { has_changed members.checksum && ! has_started_twice; }; then
+        echo "$SCRIPTS/$1.conf"
+    else
+        echo "/readonly-config/$1.conf"
+    fi
 }
 
 

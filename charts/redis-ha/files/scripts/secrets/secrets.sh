@@ -2,8 +2,7 @@
 # shellcheck shell=sh source=/dev/null disable=SC2034,SC2153,SC3043
 
 
-if [ ! -e "$STATE/secret_settings.sh" ]; then cp /readonly-config/secret_settings.sh "$STATE"; fi
-. "$STATE/secret_settings.sh"
+. "${SCRIPTS:-/readonly-config}/secret_settings.sh"
 for part in access.sh passwords.sh accounts.sh logins.sh limits.sh certificates.sh; do . "${SCRIPTS:-/readonly-config}/$part"; done
 
 
@@ -16,7 +15,7 @@ wants_limits() {
 prepare_secrets() {
     local server
     if [ ! -e "$STATE/hashes" ]; then
-        cp -f /readonly-config/redis.conf /readonly-config/sentinel.conf "$STATE"
+        cp -f "$SCRIPTS/redis.conf" "$SCRIPTS/sentinel.conf" "$STATE"
         create_pod_passwords
         restore_hashes
     fi

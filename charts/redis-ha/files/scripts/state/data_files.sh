@@ -93,11 +93,6 @@ prepare_files() {
 }
 
 
-has_started_twice() {
-    [ -n "$(sed -n 2p /data/conf/starts 2>/dev/null)" ]
-}
-
-
 check_files() {
     local tool=redis-check-aof file status=0
     rm -f /data/conf/damaged

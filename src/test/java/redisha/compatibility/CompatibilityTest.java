@@ -94,7 +94,7 @@ class CompatibilityTest {
         findTheirFiles(after, before);
     }
 
-    /** Each volume keeps its configuration and the scripts that the pods call. The pods have their own copy of the other scripts. */
+    /** Each volume keeps its configuration and the scripts that the pods call. The pods have their own copy of the other scripts, and do without a checksum. */
     private static void findTheirFiles(Manifests running, Manifests applied) {
         assertThat(running.ofKind("StatefulSet", "Deployment")).isNotEmpty().allSatisfy(workload -> {
             Field pod = workload.at("spec", "template", "spec");
@@ -102,7 +102,8 @@ class CompatibilityTest {
             for (Field volume : pod.at("volumes").items()) {
                 assertThat(files(volume, applied))
                         .containsAll(files(volume, running).stream()
-                                .filter(file -> calls.contains("/" + file) || !file.matches(".*[.](sh|awk|lua)"))
+                                .filter(file ->
+                                        calls.contains("/" + file) || !file.matches(".*[.](sh|awk|lua|checksum)"))
                                 .toList());
             }
         });

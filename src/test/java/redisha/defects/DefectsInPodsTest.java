@@ -83,7 +83,17 @@ class DefectsInPodsTest {
                 "haproxy: {enabled: true, labels: {component: web}}");
 
         assertThat(rendered.at(REDIS, LABELS))
-                .isEqualTo(Map.of("release", "redis-ha", "app", "redis-ha", "redis-ha", "replica", "tier", "cache"));
+                .isEqualTo(Map.of(
+                        "release",
+                        "redis-ha",
+                        "app",
+                        "redis-ha",
+                        "redis-ha",
+                        "replica",
+                        "redisha.dev/stateful-set",
+                        "redis-ha-server",
+                        "tier",
+                        "cache"));
         assertThat(rendered.at(REDIS, "spec.selector.matchLabels"))
                 .isEqualTo(Map.of("release", "redis-ha", "app", "redis-ha"));
         assertThat(rendered.at(PROXY, LABELS + ".component")).isEqualTo("haproxy");

@@ -12,7 +12,7 @@ enum Shell {
     BUSYBOX;
 
     private static final String TOOLS =
-            "sh awk cat chmod cp cut date df env find grep head ln ls mkdir mkfifo mktemp mv readlink rm"
+            "sh awk base64 cat chmod cp cut date df env find grep head ln ls mkdir mkfifo mktemp mv readlink rm"
                     + " sed sha256sum sleep sort stat sync tail tee timeout touch tr uniq wc";
 
     /** For calls without TLS. The scripts start it so often that only the tests with bash take the slow one of the machine. */

@@ -152,6 +152,7 @@ class ExamplesTest {
     private static String withoutScripts(String manifests) {
         return manifests
                 .replaceAll("(?m)^(  (?!settings)\\S+\\.(?:sh|awk|lua):) \\|\n(?:    .*+\n|\n)++", "$1 the script\n")
-                .replaceAll("(checksum/\\S+:) \\S+", "$1 the checksum");
+                .replaceAll("(checksum/\\S+:|\\.checksum:) \\S+", "$1 the checksum")
+                .replaceAll("(name: TEMPLATE_\\w+\n +value:) .+", "$1 the copy");
     }
 }

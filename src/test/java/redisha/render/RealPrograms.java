@@ -62,6 +62,8 @@ public final class RealPrograms {
                 .as("a script has the time that local() shortens")
                 .anyMatch(Pattern.compile(SCRIPT_PATIENCE).asPredicate());
         this.environment = new LinkedHashMap<>(environment);
+        // It is that of the members, and the same variables serve for the proxies here.
+        this.environment.remove("TEMPLATE_FILES");
         this.environment.put("PATH", folder("bin") + File.pathSeparator + System.getenv("PATH"));
         for (String variable : List.of("AUTH", "SENTINELAUTH")) {
             if (environment.containsKey(variable + "_FILE")) {
