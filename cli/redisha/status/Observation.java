@@ -141,6 +141,7 @@ public record Observation(
                 .anyMatch(each -> !each.waitingForDisk(0).isEmpty()
                         && each.waitingForDisk(DiskWaits.HANGS).isEmpty());
         return mayHang
+                || proxies().stream().anyMatch(proxy -> of(proxy).setting(FailedHandshakes.UNDECIDED) > 0)
                 || release.pods().stream().anyMatch(pod -> of(pod).silence().entrySet().stream()
                         .anyMatch(each -> each.getValue() < PATIENCE
                                 && (isSilent(pod, each.getKey())

@@ -55,6 +55,7 @@ public final class Observer implements AutoCloseable {
     private final ClusterSource source;
     private final OwnerSearch owners;
     private final DiskWaits diskWaits = new DiskWaits();
+    private final FailedHandshakes handshakes = new FailedHandshakes();
     private final ExecutorService parallel = Executors.newCachedThreadPool(
             Thread.ofPlatform().name("observer").daemon().factory());
 
@@ -109,12 +110,12 @@ public final class Observer implements AutoCloseable {
      */
     public Observation look(String wanted, long now) {
         LiveRelease release = LiveRelease.find(client, wanted, parallel, permissions);
-        PodQuestions catalogue = new PodQuestions(client, permissions, release);
+        PodQuestions catalogue = new PodQuestions(client, permissions, release, handshakes);
         Map<String, Map<String, Asked>> questions = new LinkedHashMap<>();
         // Volumes first, since a process has to start for them.
         release.pods().stream()
                 .sorted(Comparator.comparing(pod -> !pod.runs(Program.REDIS)))
-                .forEach(pod -> questions.put(pod.name(), ask(pod, catalogue.of(pod), now)));
+                .forEach(pod -> questions.put(pod.name(), ask(pod, catalogue.of(pod, now), now)));
         CompletableFuture<Void> all = CompletableFuture.allOf(questions.values().stream()
                         .flatMap(ofPod -> ofPod.values().stream())
                         .map(Asked::answer)

@@ -113,10 +113,12 @@ final class PodQuestions {
     private final LiveRelease release;
     private final Connections connections;
     private final Redaction redaction;
+    private final FailedHandshakes handshakes;
     private final Map<String, Optional<Manifest>> secrets = new ConcurrentHashMap<>();
 
-    PodQuestions(NamespaceClient client, Permissions permissions, LiveRelease release) {
+    PodQuestions(NamespaceClient client, Permissions permissions, LiveRelease release, FailedHandshakes handshakes) {
         this.client = client;
+        this.handshakes = handshakes;
         this.permissions = permissions;
         this.release = release;
         this.connections = release.connections(client, ANSWER_MILLIS);
@@ -124,7 +126,7 @@ final class PodQuestions {
     }
 
     /** By what is asked. */
-    Map<String, Question> of(LivePod pod) {
+    Map<String, Question> of(LivePod pod, long now) {
         Map<String, Question> questions = new LinkedHashMap<>();
         List<ContainerStatus> telling = ContainerStatus.of(pod).stream()
                 .filter(each -> each.hasStarted() && (each.restores() || !pod.ready() && !each.isDone()))
@@ -146,7 +148,9 @@ final class PodQuestions {
         } else if (pod.runs(Program.HAPROXY)) {
             questions.put("redis", () -> throughProxy(pod));
             questions.put("votes", () -> votes(pod));
-            clientsPort(pod).ifPresent(port -> questions.put("clients", () -> clients(pod, port)));
+            portWith(pod, "stats uri /handshakes")
+                    .ifPresent(port -> questions.put("handshakes", () -> handshakes(pod, port, now)));
+            portWith(pod, "{ path /clients }").ifPresent(port -> questions.put("clients", () -> clients(pod, port)));
         }
         if (pod.runs(Program.SENTINEL)) {
             questions.put("sentinel", () -> server(pod, Program.SENTINEL, () -> sentinel(pod)));
@@ -353,12 +357,17 @@ final class PodQuestions {
         return answers -> answers.votes().putAll(votes);
     }
 
-    /** Empty unless haproxy.cfg has the page that counts clients. */
-    private Optional<Integer> clientsPort(LivePod pod) {
+    private Consumer<Answers> handshakes(LivePod pod, int port, long now) throws IOException {
+        Map<String, String> settings =
+                handshakes.note(pod.name(), Handshakes.in(page(pod, port, "/handshakes;csv")), now);
+        return answers -> answers.config().putAll(settings);
+    }
+
+    /** Empty unless haproxy.cfg has the line of a page. */
+    private Optional<Integer> portWith(LivePod pod, String line) {
         return pod.ports(Program.HAPROXY, true).stream()
                 .filter(port -> port.name().equals("probe"))
-                .filter(port ->
-                        release.configs().values().stream().anyMatch(text -> text.contains("{ path /clients }")))
+                .filter(port -> release.configs().values().stream().anyMatch(text -> text.contains(line)))
                 .map(port -> (int) port.number().orElse(0))
                 .findFirst();
     }

@@ -9,7 +9,8 @@ change-stalled:
   seen: A member that is ready differs from the applied values in TLS, a port or the group name.
   why: Waiting does not help. The old members keep their settings and their data, but no new member can take the place of one.
   step: >-
-    Revert the change, or finish it with a downtime. For that, set 'replicas: 0' in the values, which keeps the data, and set it
+    Delete no pod and drain no node, since a member may come back with the new settings. Revert the change, or finish it with a
+    downtime. For that, set 'replicas: 0' in the values, which keeps the data, and set it
     back when the pods are gone.
   explains: [starting, not-ready, rollout-hangs, changing, failover, no-answer, slow, refuses, not-reached, network-broken, dead-peers,
     sentinels-disagree, proxy-astray, replica-tls, replica-link, wrong-master, two-masters, certificate-not-loaded, config-differs,
@@ -804,6 +805,26 @@ proxy-astray:
   seen: HAProxy is ready and refuses clients, or routes them to another member.
   why: The proxy does not see the votes of the Sentinels, or does not know the address of the master.
   fix: "{kubectl} delete pod {spare-pod}"
+
+clients-cut-off:
+  state: The proxies turn clients away at the TLS handshake
+  health: unhealthy
+  seen: More handshakes have failed at a proxy than have succeeded, and at least one more fails each second. Behind a load balancer, whose health
+    checks fail in the same way, this is only reported as handshakes-failed.
+  why: An update has turned TLS on, or has begun to demand client certificates, and these clients still connect as before. A client that
+    does not trust the certificate fails too.
+  step: >-
+    Switch the clients to TLS. To go back instead, stop the release with 'replicas: 0', which keeps the data, and start it with the
+    earlier values.
+  explains: [handshakes-failed]
+  fix: "{kubectl} get pods -L controller-revision-hash"
+
+handshakes-failed:
+  state: Clients may be cut off by TLS
+  health: healthy
+  seen: More handshakes have failed at a proxy than have succeeded, and no application is connected to it.
+  why: If an update has turned TLS on, clients that still connect without it are cut off. A check that only opens the port counts as
+    a failed handshake too.
 
 proxy-full:
   state: A proxy is at or near its limit of connections

@@ -235,6 +235,10 @@ data-set-aside:
   Answers/redis-ha-server-2 files: {/data/set-aside/20270115T080000Z-newer: kilobytes=2000 free=500 written=1799999000 since=1799998940 ahead=52000}
 copy-kept:
   Answers/redis-ha-server-1 setAside: [/data/set-aside/20261225T030000Z-stale, /data/set-aside/20261226T030000Z-older, /data/set-aside/20261227T030000Z-diverged, /data/damaged/20261001T120000Z]
+clients-cut-off:
+  Answers/redis-ha-haproxy-x config: {failed handshakes: 4100, no clients: 1, handshakes go on failing: 1}
+handshakes-failed:
+  Answers/redis-ha-haproxy-x config: {failed handshakes: 12, no clients: 1, handshakes go on failing: 0}
 proxy-full:
   Answers/redis-ha-haproxy-x redis: {}
   Answers/redis-ha-haproxy-x failures: {redis: Unexpected end of stream.}

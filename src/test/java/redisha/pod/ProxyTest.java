@@ -575,6 +575,25 @@ class ProxyTest {
         }
     }
 
+    @Test
+    @Tag("gate")
+    void theHealthPortCountsTheFailedHandshakesOfClients() throws IOException {
+        values.with("{tls: {enabled: true, secretName: tls, certFile: redis.crt, keyFile: redis.key}}");
+        try (Members members = new Members(folder, values, Shell.DASH, "secret", "secret too")) {
+            Proxy proxy = members.proxy();
+            Await.seen("200", () -> proxy.status("/healthz"));
+
+            proxy.ask("PING");
+
+            Await.seen("1", () -> {
+                List<String> rows = proxy.page("/handshakes;csv").lines().toList();
+                int column = List.of(rows.getFirst().split(",")).indexOf("ssl_failed_handshake");
+                assertThat(rows).hasSize(2).last().asString().startsWith("ft_redis_master,FRONTEND,");
+                return rows.getLast().split(",")[column];
+            });
+        }
+    }
+
     private static Proxy ready(Members members) throws IOException {
         Proxy proxy = members.proxy();
         Await.seen("200 R1 is master", () -> proxy.page("/readyz"));
