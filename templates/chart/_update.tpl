@@ -3,7 +3,10 @@
 {{/* Sets .change, which has the members of redisha's record check.Change, and .nextStep for the notes. Fails with the refusals. */}}
 {{- define "redisha.update" }}
   {{- $_ := set . "change" (dict "byHelm" true "replaced" "" "installed" .installed "files" dict "variables" list "fields" dict "pods" list
-        "newPolicies" list "service" dict "announce" .announce "written" list "wasOpen" true) }}
+        "newPolicies" list "service" dict "announce" .announce "written" list "wasOpen" true
+        "next" (dict "name" .derived.names.server "set" dict "service" dict "forced" (not (empty .Values.redis.forceUpdate))
+          "leavesData" (not (empty (get (.Values.ignoreChecks | default dict) "update/data-left-behind")))
+          "hasOwnProxyConfig" (not (empty (.derived.haproxy).hasCustomConfig)))) }}
   {{- range list "auth" "redis.config.maxmemory-policy" }}
     {{- if ne (include "redisha.valueAt" (list $.own .)) "[null]" }}
       {{- $_ := set $.change "written" (append $.change.written .) }}
@@ -59,6 +62,8 @@
 {{/* Compares the installed StatefulSet with the one of these values. */}}
 {{- define "redisha.update.compare" }}
   {{- $wanted := include (print .Template.BasePath "/statefulset.yaml") . | fromYaml }}
+  {{- $_ := set .change.next "set" $wanted }}
+  {{- $_ = set .change.next "service" (include (print .Template.BasePath "/haproxy-service.yaml") . | fromYaml | dig "spec" dict) }}
   {{- with lookup "v1" "ConfigMap" .derived.names.namespace .derived.names.configMap }}
     {{- $_ := set $.change "files" (.data | default dict) }}
   {{- end }}
@@ -74,7 +79,7 @@
       {{- end }}
     {{- end }}
   {{- end }}
-  {{- $_ := set .change "variables" .found.variables }}
+  {{- $_ = set .change "variables" .found.variables }}
 
   {{- $old := include "redisha.installed.values" .installed | fromJson }}
   {{- range $key, $new := include "redisha.installed.values" $wanted | fromJson }}

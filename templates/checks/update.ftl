@@ -1,53 +1,24 @@
 <#-- The updates that "helm upgrade" and --from refuse. Each way only gathers the facts, which are those of the record check.Change.
-     A refusal is a comma and a JSON list. That of the subject "advice" refuses nothing: it is a warning, with what to do about it. -->
+     This file has the refusals that need the values, and change.ftl the others. -->
 <#import "lib.ftl" as c>
-<#macro refuse subject, key, problem, fix>
-, [=node([subject, key, problem, fix])]
-</#macro>
+<#import "refusal.ftl" as r>
+<#include "change.ftl">
 
-<#assign server = release.names.server, isForced = on(values.redis.forceUpdate), anyway = "To update anyway, set redis.forceUpdate=true.">
-<#assign withValues = change.byHelm?then("Give the values of the release with -f or --reset-then-reuse-values.",
-    "Give all values of the release, since none is copied from the installed one.")>
-
-<#-- Only pods of 2.0.0 and later work beside today's. If a tool has removed the annotation, a variable shows that they are recent. -->
-<#assign metadata = change.installed.metadata!{}, madeBy = text((metadata.annotations!{})["redisha.dev/version"])>
-<#if !isForced && text((metadata.labels!{}).heritage) == "redisha" && number((change.installed.spec!{}).replicas!1) gt 0>
-  <#if madeBy?matches(r"[01]\..*") || madeBy == "" && !change.variables?seq_contains("REQUESTED_MEBIBYTES")>
-    <@refuse "version", "", "StatefulSet " + server + " runs " + (madeBy == "")?then("an older redisha", "redisha " + madeBy)
-            + ", and this version updates only 2.0.0 and later in place",
-        "Update it with 2.0.0 first ('git checkout 1910a1a6'), and wait until that roll-out has finished. " + anyway/>
-  </#if>
-</#if>
+<#assign server = release.names.server, isForced = change.next.forced, oldConfig = change.files["redis.conf"]!"">
+<#assign metadata = change.installed.metadata!{}, pod = ((change.installed.spec!{}).template!{}).spec!{}>
 
 <#-- A later version may have pods that call files which this release lacks. The label begins with the chart's name or its alias. -->
 <#assign checked = release.checkedChart, chartVersion = text((metadata.labels!{}).chart)?replace(r"^.*?-(\d+\.\d+\.\d+).*$", "$1", "r")>
 <#if text((metadata.labels!{}).heritage) != "redisha" && chartVersion?matches(r"\d+\.\d+\.\d+")
     && c.rankOf(chartVersion) gt c.rankOf(checked) && !on(texts(values.ignoreChecks)["adoption/unchecked-chart"])>
-  <@refuse "version", "", "StatefulSet " + server + " is of version " + chartVersion + " of DandyDeveloper's chart, and this redisha has been checked only up to "
+  <@r.refuse "version", "", "StatefulSet " + server + " is of version " + chartVersion + " of DandyDeveloper's chart, and this redisha has been checked only up to "
           + checked + ". Pods of a later version may fail during the rollout",
       "Use a newer redisha. To adopt it anyway, make a backup and add this line to the values of this chart, which a parent chart has below its name: ignoreChecks: {adoption/unchecked-chart: REASON}"/>
 </#if>
 
 <#if change.replaced != "" && !isForced>
-  <@refuse "name", "", "StatefulSet " + change.replaced + " is installed, but these values would start " + server + " without its data and logins",
-      withValues + " They need its fullnameOverride or nameOverride, and its statefulSetSuffix. " + anyway/>
-</#if>
-
-<#function hasPassword variable><#return change.variables?seq_contains(variable) || change.variables?seq_contains(variable + "_FILE")></#function>
-
-<#-- A login goes only for a value that is written out. The pods check that too. -->
-<#assign redis = release.logins.redis, sentinel = release.logins.sentinel, lost = [], switches = []>
-<#if hasPassword("AUTH") && redis.access == "open" && !redis.written>
-  <#assign lost += ["open Redis to everybody"], switches += ["auth: false"]>
-<#elseif change.variables?seq_contains("AUTH_USER") && redis.access == "password" && !redis.written>
-  <#assign lost += ["switch the user 'default' on again"], switches += ["acl.defaultUser: true"]>
-</#if>
-<#if hasPassword("SENTINELAUTH") && sentinel.access == "open" && !sentinel.written>
-  <#assign lost += ["open Sentinel to everybody"], switches += ["sentinel.auth: false"]>
-</#if>
-<#if lost?has_content>
-  <@refuse "login", "", "StatefulSet " + server + " has a login that these values lack: they would " + lost?join(" and "),
-      withValues + " To give up the login, write '" + switches?join("' and '") + "' into them."/>
+  <@r.refuse "name", "", "StatefulSet " + change.replaced + " is installed, but these values would start " + server + " without its data and logins",
+      r.withValues() + " They need its fullnameOverride or nameOverride, and its statefulSetSuffix. " + r.anyway()/>
 </#if>
 
 <#-- Forgotten values name no Secret, and a new password would lock the clients out. Helm copies the installed one if auth is written. -->
@@ -57,8 +28,8 @@
     <#list (volume.projected!{}).sources![] as source>
       <#list (source.secret!{}).items![] as item>
         <#if text(volume.name) == "redisha-passwords" && text(item.path) == "redis" && text(source.secret.name) != text(own.secret)>
-          <@refuse "login", "", "StatefulSet " + server + " has a login that these values lack: its password is in Secret " + text(source.secret.name),
-              withValues + " They need that Secret in existingSecret or passwordSecret. To give up the login, write 'auth: false' into them."/>
+          <@r.refuse "login", "", "StatefulSet " + server + " has a login that these values lack: its password is in Secret " + text(source.secret.name),
+              r.withValues() + " They need that Secret in existingSecret or passwordSecret. To give up the login, write 'auth: false' into them."/>
         </#if>
       </#list>
     </#list>
@@ -66,41 +37,40 @@
 </#if>
 
 <#-- A default does not lock out the clients of an installed release. -->
-<#if change.installed?has_content && !hasPassword("AUTH") && release.redis.hasPassword>
+<#if change.installed?has_content && !r.hasPassword("AUTH") && release.redis.hasPassword>
   <#if !change.written?seq_contains("auth") && !on(values.passwordSecret)>
-    <@refuse "default", "", "StatefulSet " + server + " has no password. These values do not set auth, and its default would lock the clients out",
+    <@r.refuse "default", "", "StatefulSet " + server + " has no password. These values do not set auth, and its default would lock the clients out",
         "Write 'auth: false' to keep the release open, or 'auth: true' to give it a password, which its clients then need."/>
   <#elseif release.replicas gt 1 && c.exposesAnybody() && !c.isExposed(change.service)>
-    <@refuse "exposed", "", "these values expose Service " + release.names.haproxy + " while they turn the password on. Everybody outside the cluster"
+    <@r.refuse "exposed", "", "these values expose Service " + release.names.haproxy + " while they turn the password on. Everybody outside the cluster"
             + " could get in without it, until " + values.authOverlapSeconds + " s after the last pod is replaced",
         "Turn the password on first. Expose the Service in a second update, when 'redisha status' no longer names an open port."/>
   </#if>
 </#if>
 
-<#if change.wasOpen && !isForced && hasPassword("AUTH") && release.replicas gt 1 && c.exposesAnybody() && !c.isExposed(change.service)>
-  <@refuse "overlap", "", "these values expose Service " + release.names.haproxy + ", but StatefulSet " + server
+<#if change.wasOpen && !isForced && r.hasPassword("AUTH") && release.replicas gt 1 && c.exposesAnybody() && !c.isExposed(change.service)>
+  <@r.refuse "overlap", "", "these values expose Service " + release.names.haproxy + ", but StatefulSet " + server
           + " may still let clients in without its new password",
       "Wait until " + values.authOverlapSeconds + " s after its last pod was replaced. If 'redisha status' names no open port, you can set"
           + " redis.forceUpdate=true."/>
 </#if>
 
-<#if !change.byHelm && change.service?has_content && hasPassword("AUTH") && release.replicas gt 1 && c.exposesAnybody() && !c.isExposed(change.service)>
-  <@refuse "advice", "", "these values expose Service " + release.names.haproxy + ". A release whose password is new lets clients in without it, until "
+<#if !change.byHelm && change.service?has_content && r.hasPassword("AUTH") && release.replicas gt 1 && c.exposesAnybody() && !c.isExposed(change.service)>
+  <@r.refuse "advice", "", "these values expose Service " + release.names.haproxy + ". A release whose password is new lets clients in without it, until "
           + values.authOverlapSeconds + " s after its last pod was replaced, and the manifests do not show that.",
       "Apply this only when 'redisha status' names no open port."/>
 </#if>
 
 <#-- Nor does a default make it refuse writes that it takes today. -->
-<#assign oldConfig = change.files["redis.conf"]!"">
 <#if oldConfig != "" && !release.redis.hasCustomConfig>
   <#assign oldSize = redisBytes(directive(oldConfig, "maxmemory")), oldPolicy = directive(oldConfig, "maxmemory-policy")>
   <#if oldSize == 0 && c.hasDefaultMaxmemory() && c.derivedMaxmemory() gt 0>
-    <@refuse "default", "", "StatefulSet " + server + " has no maxmemory. With its memory limit the default is " + c.derivedMaxmemory()
+    <@r.refuse "default", "", "StatefulSet " + server + " has no maxmemory. With its memory limit the default is " + c.derivedMaxmemory()
             + "mb, and a Redis with more data refuses writes",
         "Write 'redis.maxmemoryPercent: 50' if the data fits into that, or 'redis.config.maxmemory: 0' to go on without one."/>
   <#elseif oldSize gt 0 && oldPolicy == "volatile-lru" && !change.written?seq_contains("redis.config.maxmemory-policy")
       && directive(text(files.main["redis.conf"]), "maxmemory-policy") == "noeviction">
-    <@refuse "default", "", "StatefulSet " + server + " evicts keys with a TTL when it is full. These values name no policy, and with the default it would refuse writes",
+    <@r.refuse "default", "", "StatefulSet " + server + " evicts keys with a TTL when it is full. These values name no policy, and with the default it would refuse writes",
         "Write 'redis.config.maxmemory-policy: volatile-lru' to go on evicting, or 'redis.config.maxmemory-policy: noeviction' to keep all keys."/>
   </#if>
 </#if>
@@ -109,7 +79,7 @@
 <#assign id = "api/stateful-set-field-changed">
 <#if !on(texts(values.ignoreChecks)[id])>
   <#if change.changesSelector>
-    <@refuse "field", "nameOverride", "the installed StatefulSet has another selector or serviceName, and Kubernetes cannot change that",
+    <@r.refuse "field", "nameOverride", "the installed StatefulSet has another selector or serviceName, and Kubernetes cannot change that",
         "Use the release name, nameOverride and fullnameOverride of the installed release. [" + id + "]"/>
   </#if>
   <#assign orphan = "run 'kubectl delete statefulset " + server + " -n " + release.names.namespace + " --cascade=orphan' before you ">
@@ -123,7 +93,7 @@
       "persistentVolume.labels": " Existing PVCs keep their labels; change those with 'kubectl label pvc'.",
       "persistentVolume.annotations": " Existing PVCs keep their annotations; change those with 'kubectl annotate pvc'."}>
   <#list change.fields as key, before>
-    <@refuse "field", key, "the installed StatefulSet has " + before + ", and Kubernetes cannot change that",
+    <@r.refuse "field", key, "the installed StatefulSet has " + before + ", and Kubernetes cannot change that",
         "Use the installed value. Or " + change.byHelm?then(orphan + "upgrade", "render without --from, and " + orphan + "apply")
             + "; the pods keep running." + (volumes[key]!"") + " [" + id + "]"/>
   </#list>
@@ -133,11 +103,11 @@
 <#assign families = [(change.announce.ipFamilies![])?join(" "), (values.ipFamilies![])?join(" ")]>
 <#if change.replaced != "">
 <#elseif change.announce?has_content && isHeadless != on(values.announceServices.headless)>
-  <@refuse "service", "", "these values change announceServices.headless, and Kubernetes cannot change that in a Service",
+  <@r.refuse "service", "", "these values change announceServices.headless, and Kubernetes cannot change that in a Service",
       "Write " + isHeadless?c + ". To change it, first stop the release with 'replicas: 0' and delete its announce Services"
           + change.byHelm?then(".", ", and then render without --from.")/>
 <#elseif !families?seq_contains("") && text(families[0])?split(" ")[0] != text(families[1])?split(" ")[0]>
-  <@refuse "service", "", "these values change the first of ipFamilies, and Kubernetes cannot change that in a Service",
+  <@r.refuse "service", "", "these values change the first of ipFamilies, and Kubernetes cannot change that in a Service",
       "Begin with " + text(families[0])?split(" ")[0] + ". To change it, first stop the release with 'replicas: 0' and delete the Services of its members"
           + change.byHelm?then(".", ", and then render without --from.")/>
 </#if>
@@ -149,19 +119,18 @@
   <#assign wanted = (c.rankOf(text(values.image.tag)) / 1000)?int>
   <#if text(container.name) == "redis" && text((metadata.labels!{}).heritage) != "redisha" && !isForced && isSameServer && wanted gt 0
       && tag?matches(r"v?\d+\.\d.*") && wanted lt (c.rankOf(tag) / 1000)?int>
-    <@refuse "version", "", "StatefulSet " + server + " has the image tag " + tag + ", and the older " + text(values.image.tag) + " may not read its data",
-        "Adopt it with the installed tag as image.tag. " + anyway/>
+    <@r.refuse "version", "", "StatefulSet " + server + " has the image tag " + tag + ", and the older " + text(values.image.tag) + " may not read its data",
+        "Adopt it with the installed tag as image.tag. " + r.anyway()/>
   </#if>
 </#list>
 
 <#-- Redis 6 keeps counting the old id of a Sentinel, so two of three are no majority until the roll-out has ended. -->
-<#assign pod = ((change.installed.spec!{}).template!{}).spec!{}>
 <#list pod.initContainers![] as container>
   <#if !isForced && release.replicas gt 1 && text(container.image)?matches(r"(.*/)?redis:v?6([-.@][^/]*)?")>
     <#list container.env![] as variable>
       <#if text(variable.name) == "SENTINEL_ID_0" && !release.sentinel.ids?seq_contains(text(variable.value))>
-        <@refuse "ids", "", "StatefulSet " + server + " runs Redis 6, and these values give its Sentinels new ids, which blocks a failover during the update",
-            "Keep sentinel.namespacedIds as it is installed until the release runs Redis 7 or newer. " + anyway/>
+        <@r.refuse "ids", "", "StatefulSet " + server + " runs Redis 6, and these values give its Sentinels new ids, which blocks a failover during the update",
+            "Keep sentinel.namespacedIds as it is installed until the release runs Redis 7 or newer. " + r.anyway()/>
       </#if>
     </#list>
   </#if>
@@ -171,7 +140,7 @@
 <#assign stops = values.replicas == 0>
 <#if stops && oldConfig != "" && number((change.installed.spec!{}).replicas!1) gt 0 && !c.savesData(oldConfig)
     && !on(texts(values.ignoreChecks)["stop-erases-data"])>
-  <@refuse "stop", "", "the installed Redis of StatefulSet " + server + " does not save, so stopping its members would erase the data",
+  <@r.refuse "stop", "", "the installed Redis of StatefulSet " + server + " does not save, so stopping its members would erase the data",
       "Turn saving on in an update of its own, and stop the release when that has finished. [stop-erases-data]"/>
 </#if>
 
@@ -194,10 +163,10 @@
     </#if>
   </#list>
   <#if replacesPods && begins && !(podsAreKnown && (lastIsDown || down lt tooMany))>
-    <@refuse "majority", "", "StatefulSet " + server + " has " + ready + " of " + members + " members ready, and these values change its pods."
+    <@r.refuse "majority", "", "StatefulSet " + server + " has " + ready + " of " + members + " members ready, and these values change its pods."
             + " The update can stop another member, which costs the majority",
         "Wait until all members are ready. If this change is what the missing member needs, apply it with"
-            + " redis.updateStrategy.type=OnDelete and delete that pod. " + anyway/>
+            + " redis.updateStrategy.type=OnDelete and delete that pod. " + r.anyway()/>
   </#if>
 </#if>
 
@@ -233,16 +202,16 @@
   <#assign deleteThem = " { print $1 }' | xargs -r kubectl delete pod" + place + " --wait=false">
   <#if isErased && !hasMajority>
     <#assign harm = hasHostPath?then("New pods may start on other nodes, without their data", "Deleting their pods would erase their data")>
-    <@refuse "advice", "", few + ". " + harm + ", so first follow \"Save the data\" in the runbook.", ""/>
+    <@r.refuse "advice", "", few + ". " + harm + ", so first follow \"Save the data\" in the runbook.", ""/>
   <#elseif isOnDisk && hasMajority>
-    <@refuse "advice", "", replaces + " that are not ready, and loses no data:",
+    <@r.refuse "advice", "", replaces + " that are not ready, and loses no data:",
         "kubectl get " + old + " --no-headers | awk '{ split($2, n, \"/\") } n[1] < n[2]" + deleteThem/>
   <#elseif isOnDisk && current == latest>
     <#-- Of members that run out of memory in turn, one may be ready for a moment. -->
-    <@refuse "advice", "", replaces + ", and their data stays on the volumes:", "kubectl delete " + old + " --wait=false"/>
+    <@r.refuse "advice", "", replaces + ", and their data stays on the volumes:", "kubectl delete " + old + " --wait=false"/>
   <#else>
     <#-- That includes a roll-out, in which older pods may have begun with another redis.conf than the installed one. -->
-    <@refuse "advice", "", replaces + " whose Redis container does not run. Repeat it while old pods crash. The others may have data"
+    <@r.refuse "advice", "", replaces + " whose Redis container does not run. Repeat it while old pods crash. The others may have data"
             + " only in memory; for them, follow \"Undo an update\" in the runbook:",
         "kubectl get " + old + " --no-headers -o 'custom-columns=:.metadata.name,:.status.containerStatuses[?(@.name==\"redis\")].state.running'"
             + " | awk '$2 == \"<none>\"" + deleteThem/>
@@ -261,7 +230,9 @@
     <#assign before = change.files[name + ".conf"]!"", after = text(files.main[name + ".conf"])>
     <#if dialled(before) != "" && dialled(after) != "">
       <#if dialled(before) != dialled(after)>
-        <#assign splits += ["the port of " + name + " from " + dialled(before) + " to " + dialled(after)]>
+        <#assign isSamePort = text(dialled(before))?split(" ")[0] == text(dialled(after))?split(" ")[0]>
+        <#assign splits += [isSamePort?then(name + dialled(after)?contains("TLS")?then(" from clear text to TLS", " from TLS to clear text"),
+            "the port of " + name + " from " + dialled(before) + " to " + dialled(after))]>
         <#assign isUnreachable = isUnreachable || dialled(after) != directive(before, "tls-port") + " with TLS">
       <#elseif links(before) != links(after)>
         <#assign splits += ["the connections of " + name + " from " + links(before) + " to " + links(after)]>
@@ -279,12 +250,12 @@
     <#assign downtime = "\"Change TLS, a port or the group name\" in docs/operate.md">
     <#-- A change during a roll-out may be the way back. With OnDelete, the user decides when the pods stop. -->
     <#if isUnreachable && !isForced && ready * 2 gt members && current == latest && text(strategy.type) != "OnDelete">
-      <@refuse "split", "", split, keepsData?then(
+      <@r.refuse "split", "", split, keepsData?then(
           "This needs a downtime and two upgrades. First set only 'replicas: 0', which keeps the data. When the pods are gone,"
               + " make this change and set replicas back. ",
-          "Stopping all members could erase the data, so copy it to a new release, or follow " + downtime + ". ") + anyway + " [" + splitId + "]"/>
+          "Stopping all members could erase the data, so copy it to a new release, or follow " + downtime + ". ") + r.anyway() + " [" + splitId + "]"/>
     <#else>
-      <@refuse "advice", "", split + ".", "If the roll-out does not finish, follow " + downtime + "."/>
+      <@r.refuse "advice", "", split + ".", "If the roll-out does not finish, follow " + downtime + "."/>
     </#if>
   </#if>
 
@@ -295,65 +266,11 @@
           <#assign password = (text(item.path) == "redis")?then(release.redis.password!{}, release.sentinel.password!{})>
           <#if text(item.path)?matches("redis|sentinel") && password?has_content
               && (text(password.secret) != text(source.secret.name) || text(password.key) != text(item.key))>
-            <@refuse "advice", "", "the password of " + text(item.path) + " comes from another Secret or key, which the installed pods do not see.",
+            <@r.refuse "advice", "", "the password of " + text(item.path) + " comes from another Secret or key, which the installed pods do not see.",
                 "Give both the same password until the roll-out has finished, and change it afterwards."/>
           </#if>
         </#list>
       </#list>
     </#if>
   </#list>
-</#if>
-
-<#-- Changes that cut clients off. None is refused, since the clients may be ready for it. -->
-<#assign closed = []>
-<#list pod.containers![] as container>
-  <#if text(container.name)?matches("redis|sentinel")>
-    <#assign ports = (text(container.name) == "redis")?then(release.redis.ports, release.sentinel.ports)>
-    <#list container.ports![] as port>
-      <#if text(port.name) == text(container.name) && !ports.hasPlain>
-        <#assign closed += [text(container.name) + ".port"]>
-      <#elseif text(port.name) == text(container.name) + "-tls" && !ports.hasTls>
-        <#assign closed += [text(container.name) + ".tlsPort"]>
-      </#if>
-    </#list>
-  </#if>
-</#list>
-<#if closed?has_content>
-  <@refuse "advice", "", "these values switch off " + closed?join(", ") + " of StatefulSet " + server + ", so clients that connect there are cut off.",
-      closed?join(" ")?contains("tlsPort")?then(withValues, "Switch them to TLS.")/>
-</#if>
-<#if change.installed?has_content && release.replicas == 1 && release.redis.hasPassword && !hasPassword("AUTH")>
-  <@refuse "advice", "", "these values give Redis a password, so clients without the password are cut off when its pod restarts.",
-      "A release with one member has no time in which it accepts both."/>
-</#if>
-
-<#-- The first line "bind" of a frontend of haproxy.cfg, or nothing. -->
-<#function bindOf frontend, conf>
-  <#return conf?matches(r"(?s).*\nfrontend " + frontend + r"\n(\s*#[^\n]*\n)*\s*bind .*")?then(
-      conf?replace(r"(?s)^.*\nfrontend " + frontend + r"\n(?:\s*#[^\n]*\n)*\s*(bind [^\n]*).*$", "$1", "r"), "")>
-</#function>
-<#assign newProxy = text(files.main["haproxy.cfg"]!"")>
-<#list [["ft_redis_master", "the master"], ["ft_redis_slave", "reads"]] as frontend>
-  <#assign was = bindOf(frontend[0], change.files["haproxy.cfg"]!""), becomes = bindOf(frontend[0], newProxy)>
-  <#assign entry = "HAProxy's port for " + frontend[1], hasTls = becomes?contains(" ssl ")>
-  <#assign otherSide = (release.hasStandby && frontend?index == 0)?then(" The other side of the pair is such a client; change its standby.tls.", "")>
-  <#if was == "">
-  <#elseif becomes == "">
-    <#-- A configuration of the user may have another name for the frontend. -->
-    <#if !release.hasHaproxy || !release.haproxy.hasCustomConfig>
-      <@refuse "advice", "", "these values remove " + entry + ", so its clients are cut off.", "Give them another address."/>
-    </#if>
-  <#elseif hasTls != was?contains(" ssl ")>
-    <@refuse "advice", "", "these values make " + entry + hasTls?then(" accept only TLS", " accept no TLS") + ", so its clients are cut off.",
-        "Switch them " + hasTls?then("to TLS.", "to plain connections.") + otherSide/>
-  <#elseif becomes?contains(" verify required") && !was?contains(" verify required")>
-    <@refuse "advice", "", "these values make " + entry + " demand a client certificate, so clients without one are cut off.",
-        "Give each a certificate from the CA of the members."/>
-  </#if>
-</#list>
-
-<#if change.newPolicies?has_content>
-  <@refuse "advice", "", "these values add NetworkPolicy " + change.newPolicies?join(" and ") + ", so clients that they do not name are cut off.",
-      "Check that they name every client" + release.hasStandby?then(", and the other side of the pair.", ".")
-          + change.byHelm?then("", " If the release has such a policy already, give it to --from too.")/>
 </#if>

@@ -3,7 +3,10 @@
 
 {{- define "redis-ha-2.1.0.update" }}
   {{- $_ := set . "change" (dict "byHelm" true "replaced" "" "installed" .installed "files" dict "variables" list "fields" dict "pods" list
-        "newPolicies" list "service" dict "announce" .announce "written" list "wasOpen" true) }}
+        "newPolicies" list "service" dict "announce" .announce "written" list "wasOpen" true
+        "next" (dict "name" .derived.names.server "set" dict "service" dict "forced" (not (empty .Values.redis.forceUpdate))
+          "leavesData" (not (empty (get (.Values.ignoreChecks | default dict) "update/data-left-behind")))
+          "hasOwnProxyConfig" (not (empty (.derived.haproxy).hasCustomConfig)))) }}
   {{- range list "auth" "redis.config.maxmemory-policy" }}
     {{- if ne (include "redis-ha-2.1.0.valueAt" (list $.own .)) "[null]" }}
       {{- $_ := set $.change "written" (append $.change.written .) }}
@@ -56,6 +59,8 @@
 
 {{- define "redis-ha-2.1.0.update.compare" }}
   {{- $wanted := include (print .Template.BasePath "/statefulset.yaml") . | fromYaml }}
+  {{- $_ := set .change.next "set" $wanted }}
+  {{- $_ = set .change.next "service" (include (print .Template.BasePath "/haproxy-service.yaml") . | fromYaml | dig "spec" dict) }}
   {{- with lookup "v1" "ConfigMap" .derived.names.namespace .derived.names.configMap }}
     {{- $_ := set $.change "files" (.data | default dict) }}
   {{- end }}
@@ -70,7 +75,7 @@
       {{- end }}
     {{- end }}
   {{- end }}
-  {{- $_ := set .change "variables" .found.variables }}
+  {{- $_ = set .change "variables" .found.variables }}
 
   {{- $old := include "redis-ha-2.1.0.installed.values" .installed | fromJson }}
   {{- range $key, $new := include "redis-ha-2.1.0.installed.values" $wanted | fromJson }}

@@ -17,6 +17,7 @@ import java.util.Map;
  * @param service the spec of the installed Service of HAProxy, or an empty map
  * @param announce the same of the first announce Service
  * @param written the keys that the user has written, at least those that {@code update.ftl} asks for
+ * @param next the release that is to replace it
  * @param wasOpen whether the members may still be in the overlap of their first password, which only Helm can find out
  */
 public record Change(
@@ -33,4 +34,20 @@ public record Change(
         Map<?, ?> service,
         Map<?, ?> announce,
         List<String> written,
-        boolean wasOpen) {}
+        Next next,
+        boolean wasOpen) {
+    /**
+     * @param name of its StatefulSet
+     * @param set that StatefulSet, or an empty map if none is installed
+     * @param service the spec of HAProxy's Service, or an empty map
+     * @param forced whether the values have {@code redis.forceUpdate}
+     * @param leavesData whether they accept that Redis starts with other files
+     */
+    public record Next(
+            String name,
+            Map<?, ?> set,
+            Map<?, ?> service,
+            boolean forced,
+            boolean leavesData,
+            boolean hasOwnProxyConfig) {}
+}

@@ -44,6 +44,13 @@ public final class Checks {
         return after(first, schema, List.of("directives"));
     }
 
+    /** The same check, which takes placeholders, and nothing else. */
+    public static Function<Tree, List<Finding>> ofTypes(Function<Tree, List<Finding>> first, ValuesSchema schema) {
+        return tree -> first.apply(tree).stream()
+                .filter(finding -> !isAllowedPlaceholder(finding, tree, schema))
+                .toList();
+    }
+
     /** A check that also runs all checks that need nothing but the values. */
     public static Function<Tree, List<Finding>> ofValues(Function<Tree, List<Finding>> first, ValuesSchema schema) {
         return after(first, schema, List.of("directives", "values"));
@@ -85,8 +92,7 @@ public final class Checks {
     private static Function<Tree, List<Finding>> after(
             Function<Tree, List<Finding>> first, ValuesSchema schema, List<String> stages) {
         return tree -> {
-            List<Finding> findings = new ArrayList<>(first.apply(tree));
-            findings.removeIf(finding -> isAllowedPlaceholder(finding, tree, schema));
+            List<Finding> findings = new ArrayList<>(ofTypes(first, schema).apply(tree));
             if (findings.stream().allMatch(finding -> finding.rule().equals(UNKNOWN_KEY))) {
                 Tree.Mapping root = (Tree.Mapping) tree;
                 Checks checks = new Checks(new MergedValues(root, root, List.of()), new Facts(schema));

@@ -7,6 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import redisha.compare.Comparer;
+import redisha.compare.Comparison;
+import redisha.compare.Rendering;
+import redisha.compare.Revision;
+import redisha.finding.Position;
 import redisha.finding.UserError;
 import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
@@ -24,7 +29,8 @@ final class InstalledManifests {
 
     private List<String> paths = new ArrayList<>();
     private Optional<Manifests> manifests = Optional.empty();
-    private Optional<GivenValues> values = Optional.empty();
+    private Optional<ValuesOptions> options = Optional.empty();
+    private InputStream in;
     private Consumer<String> notes;
 
     /** @param purpose why to give them */
@@ -42,15 +48,16 @@ final class InstalledManifests {
     /**
      * Reads what was given; empty unless that is manifests.
      *
-     * @param options those of the new values
+     * @param later those of the new values
      * @param taken whether another option reads standard input
      */
-    Optional<Manifests> read(InputStream in, ValuesOptions options, boolean taken) {
+    Optional<Manifests> read(InputStream stdin, ValuesOptions later, boolean taken) {
+        in = stdin;
         if (taken && paths.contains("-")) {
             throw new UserError("--from - and another '-' both read standard input", "Give one of them as a file.");
         }
         if (used() && paths.stream().allMatch(ValuesOptions::hasValues)) {
-            values = Optional.of(options.onlyFiles(paths).given(in));
+            options = Optional.of(later.onlyFiles(paths).unchecked());
         } else if (used()) {
             manifests = Optional.of(new Manifests(ManifestFiles.read(paths, in).complete().stream()
                     .map(Manifest::withoutEmptyItems)
@@ -60,11 +67,39 @@ final class InstalledManifests {
     }
 
     /** What this release has now; empty without the option. */
-    Optional<Installed> of(Target target) {
+    private Optional<Installed> of(Target target) {
         return manifests
-                .or(() -> values.map(given ->
-                        new Manifests(RenderedRelease.of(target, given, false).manifests())))
-                .map(objects -> new Installed(String.join(", ", paths), objects));
+                .or(() -> options.map(each -> new Manifests(
+                        RenderedRelease.unchecked(target, each.given(in)).manifests())))
+                .map(objects -> new Installed(source(), objects));
+    }
+
+    String source() {
+        return String.join(", ", paths).replaceFirst("^-$", "standard input");
+    }
+
+    /** One result for each release. Earlier values are those of the release that they name, and plain ones those of any. */
+    List<Comparison> compare(List<Revision> releases, Revisions revisions, Target named, Comparer comparer) {
+        if (manifests.isPresent()) {
+            Rendering installed = new Rendering.Written(manifests.get(), Optional.empty());
+            return releases.isEmpty() && manifests.get().all().isEmpty()
+                    ? List.of(comparer.notMade(
+                            Revisions.unread(Position.of(source())), "that has no objects", "Give the installed ones."))
+                    : releases.parallelStream()
+                            .map(now -> comparer.compare(now.withRenderer(_ -> installed), now))
+                            .toList();
+        }
+        List<Revision> earlier = revisions.of(options.orElseThrow(), named, Optional.empty());
+        return releases.parallelStream()
+                .map(now -> earlier.stream()
+                        .filter(old -> old.name().mayBe(now.name()))
+                        .findFirst()
+                        .map(old -> comparer.compare(now.withRenderer(old.renderer()), now))
+                        .orElseGet(() -> comparer.notMade(
+                                now,
+                                "that declares only releases of other names",
+                                "Give the earlier values of this one.")))
+                .toList();
     }
 
     /**

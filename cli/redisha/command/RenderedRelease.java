@@ -8,6 +8,7 @@ import java.util.Set;
 import redisha.check.Checks;
 import redisha.finding.Finding;
 import redisha.finding.Position;
+import redisha.finding.Severity;
 import redisha.finding.Suppressed;
 import redisha.finding.UserError;
 import redisha.manifest.Manifest;
@@ -15,6 +16,7 @@ import redisha.manifest.ManifestReader;
 import redisha.manifest.ManifestWriter;
 import redisha.model.Release;
 import redisha.model.Target;
+import redisha.render.Derivation;
 import redisha.render.Renderer;
 import redisha.validate.Validation;
 import redisha.validate.ValidationReport;
@@ -48,6 +50,25 @@ record RenderedRelease(
         List<Finding> warnings = new ArrayList<>(merged.warnings());
         Release release = Checks.release(target, merged, warnings);
         return new RenderedRelease(target, values, release, RENDERER.render(release, withTests), warnings);
+    }
+
+    /**
+     * Renders values that an earlier version may have taken, whatever the checks say today.
+     *
+     * @throws UserError when nothing can be made of them
+     */
+    static RenderedRelease unchecked(Target target, GivenValues values) {
+        List<Finding> errors = new ArrayList<>();
+        try {
+            Release release = Derivation.release(target, values.merged(), errors);
+            if (errors.stream().anyMatch(finding -> finding.severity() == Severity.ERROR)) {
+                throw new UserError(errors);
+            }
+            return new RenderedRelease(target, values, release, RENDERER.render(release, false), List.of());
+        } catch (IllegalStateException | IllegalArgumentException _) {
+            // The templates rely on the checks, which then say what is wrong.
+            return of(target, values, false);
+        }
     }
 
     String name() {

@@ -16,24 +16,19 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import redisha.compare.ManifestReleases;
 import redisha.finding.Finding;
 import redisha.finding.Position;
 import redisha.finding.UserError;
 import redisha.gitops.CheckedReleases;
-import redisha.gitops.EarlierReleases;
 import redisha.gitops.GivenDeclaration;
 import redisha.gitops.Judge;
 import redisha.gitops.ReleaseSearch;
 import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
-import redisha.model.Target;
 import redisha.report.Scope;
 import redisha.report.ValidationFormat;
-import redisha.repository.BaseCommit;
 import redisha.repository.WorkTree;
-import redisha.update.Installed;
-import redisha.update.Update;
-import redisha.update.Update.Purpose;
 import redisha.validate.ReleaseReferences;
 import redisha.validate.Validation;
 import redisha.validate.ValidationReport;
@@ -91,19 +86,14 @@ final class ValidateCommand extends Command {
         if (from.used() && base.used()) {
             throw new UserError("--from and --base cannot be combined", "Give one of them.");
         }
-        try (base) {
-            return validate();
-        }
-    }
-
-    private int validate() {
         Optional<Manifests> installed = from.read(
                 environment.in(),
                 release.values(),
                 paths.contains("-") || release.values().readsStandardInput());
         paths = release.values().withManifests(paths, environment.in());
         boolean rendered = many.used() || release.values().used();
-        Validation validation = validating.validation(release.target().version().minor(), installed, rendered);
+        Validation validation = validating.validation(
+                minor(), rendered ? Optional.empty() : installed.map(ValidateCommand::besideReleases), rendered);
         if (rendered && paths.size() == 1 && !paths.get(0).equals("-") && !Files.isRegularFile(Path.of(paths.get(0)))) {
             release.target().nameArgument(paths.get(0));
             paths = List.of();
@@ -116,9 +106,6 @@ final class ValidateCommand extends Command {
                     "--from has values, and the input has manifests",
                     "Give the new values with -f. For the releases of a repository, use --base.");
         }
-        base.open(Stream.of(paths, many.paths(), release.values().files())
-                .flatMap(List::stream)
-                .toList());
         if (many.used()) {
             return validateMany(validation);
         }
@@ -132,69 +119,52 @@ final class ValidateCommand extends Command {
         return print(validateFiles(validation));
     }
 
+    private int minor() {
+        return release.target().version().minor();
+    }
+
+    /** The objects of a release are compared as one, and all others each by itself. */
+    private static Manifests besideReleases(Manifests installed) {
+        Set<Manifest> parts = ManifestReleases.partsAmong(installed.all());
+        return new Manifests(installed.all().stream()
+                .filter(object -> !parts.contains(object))
+                .toList());
+    }
+
     private int validateValues(Validation validation) {
         List<ValidationReport> reports = new ArrayList<>();
         Map<String, Supplier<GivenValues>> releases = new LinkedHashMap<>();
         unlessRefused(() -> releases.putAll(release.values().givenByRelease(environment.in())));
         BackupRules folders = new BackupRules();
-        releases.forEach((name, given) -> unlessRefused(() -> reports.add(checked(
-                        releases.size() == 1 ? "rendered" : "rendered " + name,
-                        release.render(given.get()),
-                        commit -> earlierValues(commit, releases.size() == 1 ? Optional.empty() : Optional.of(name)),
-                        validation)
-                .among(folders))));
+        releases.forEach((name, given) -> unlessRefused(() -> reports.add(
+                checked(releases.size() == 1 ? "rendered" : "rendered " + name, release.render(given.get()), validation)
+                        .among(folders))));
         return print(reports, releases.size() == 1 ? 0 : releases.size(), validation);
     }
 
-    /** @param name that of the release, if the files declare several */
-    private Optional<GivenValues> earlierValues(BaseCommit commit, Optional<String> name) {
-        List<String> files = commit.earlier(release.values().files());
-        if (files.isEmpty()) {
-            return Optional.empty();
-        }
-        Map<String, Supplier<GivenValues>> releases =
-                release.values().withFiles(files).givenByRelease(environment.in());
-        return name.or(() -> releases.keySet().stream().findFirst().filter(only -> releases.size() == 1))
-                .map(releases::get)
-                .map(Supplier::get);
-    }
-
-    /**
-     * Validates a release, as an update if {@code --from} or {@code --base} tells what it replaces.
-     *
-     * @param earlier finds its values in the base
-     */
-    private Checked checked(
-            String source,
-            RenderedRelease rendered,
-            Function<BaseCommit, Optional<GivenValues>> earlier,
-            Validation validation) {
-        Optional<Installed> before = from.of(rendered.target()).or(() -> base.installed(rendered.target(), earlier));
-        before.ifPresent(
-                each -> new Update(each, InstalledManifests.wanted(rendered), err()::println).judge(Purpose.VALIDATE));
-        Validation asUpdate =
-                before.map(each -> validation.after(each.manifests())).orElse(validation);
-        return new Checked(source, rendered, asUpdate, ReleaseOptions.validate(source, rendered, asUpdate));
+    private static Checked checked(String source, RenderedRelease rendered, Validation validation) {
+        return new Checked(source, rendered, validation, ReleaseOptions.validate(source, rendered, validation));
     }
 
     /** As for any other file of {@code -f}, refused values are the user's to change first. */
     private int validateDeclared(GivenDeclaration declaration, Validation validation) {
-        CheckedReleases checked = declaration.check(
-                judge(validation, from::of),
-                base.commit().map(commit -> EarlierReleases.in(release.values().files(), commit, base::note)));
+        CheckedReleases checked = declaration.check(judge(validation));
         ValidationReport report = validation
                 .check(List.of(), checked.findings())
                 .withObjects(checked.objects())
                 .withReleases(checked.releases(), checked.suppressed());
-        int exitCode = print(report);
+        int exitCode = print(comparison().ofDeclaration(declaration, report, validation));
         boolean isRefused = report.errors().findings().stream()
                 .anyMatch(error -> error.object().isEmpty());
         return isRefused ? ExitCode.USER : exitCode;
     }
 
-    private Judge judge(Validation validation, Function<Target, Optional<Installed>> installed) {
-        return new ReleaseJudge(
-                release.target(), release.values().givenInSections(), validation, installed, base::note);
+    private Judge judge(Validation validation) {
+        return new ReleaseJudge(release.target(), release.values().givenInSections(), validation);
+    }
+
+    private ComparisonStep comparison() {
+        return new ComparisonStep(from, base, release, many, environment.in(), err());
     }
 
     private void unlessRefused(Runnable work) {
@@ -217,8 +187,7 @@ final class ValidateCommand extends Command {
                     try {
                         RenderedRelease rendered =
                                 RenderedRelease.of(release.target().target(one.name()), given.apply(one), false);
-                        return checked(
-                                "rendered " + one.name(), rendered, commit -> earlierValues(commit, one), validation);
+                        return checked("rendered " + one.name(), rendered, validation);
                     } catch (UserError error) {
                         refused.addAll(error.asFindings(Position.of(one.file().toString())));
                         throw error;
@@ -231,17 +200,6 @@ final class ValidateCommand extends Command {
                 err(),
                 new Progress(err(), environment.terminal()));
         return print(reports, 0, validation);
-    }
-
-    private Optional<GivenValues> earlierValues(BaseCommit commit, ReleaseFiles one) {
-        return commit.earlier(List.of(one.file().toString())).stream()
-                .findFirst()
-                .map(file -> {
-                    List<String> files =
-                            new ArrayList<>(commit.earlier(release.values().files()));
-                    files.add(file);
-                    return release.values().withFiles(files).given(environment.in());
-                });
     }
 
     /** A release that was checked by itself. */
@@ -262,23 +220,24 @@ final class ValidateCommand extends Command {
                     "Give manifests (files, folders or '-'), or values with -f, --set or --profile.");
         }
         WorkTree tree = validation.workTree(paths, excluded);
-        tree.readInput(Stream.concat(ReleaseSearch.SIGNS.stream(), Repository.SIGNS.stream())
+        tree.readInput(Stream.concat(RepositoryReleases.SIGNS.stream(), Repository.SIGNS.stream())
                 .toList());
         ReleaseSearch releases = new ReleaseSearch(tree);
         Repository repository = validation.read(tree, environment.in(), excluded, releases.files());
-        if (releases.isEmpty()) {
-            base.commit()
-                    .ifPresent(commit ->
-                            base.lacks("the input declares no release of the chart; for manifests, use --from"));
-            return validation.check(repository);
-        }
-        Validation ofRendered = validating.validation(release.target().version().minor(), Optional.empty(), true);
-        CheckedReleases checked = releases.check(
-                judge(ofRendered, any -> Optional.empty()),
-                base.commit().map(commit -> EarlierReleases.in(tree, commit, base::note)));
+        ValidationReport report = releases.isEmpty()
+                ? validation.check(repository)
+                : withReleases(tree, releases, repository, validation);
+        return comparison().ofFiles(tree, releases, repository, report, validation);
+    }
+
+    private ValidationReport withReleases(
+            WorkTree tree, ReleaseSearch releases, Repository repository, Validation validation) {
+        CheckedReleases checked = releases.check(judge(validating.validation(minor(), Optional.empty(), true)));
         repository.findings().addAll(checked.findings());
         repository.findings().addAll(releases.unusedValuesFiles());
-        repository.findings().addAll(ReleaseReferences.check(checked.references(), repository));
+        repository
+                .findings()
+                .addAll(ReleaseReferences.check(checked.references(), checked.secrets(), repository, tree));
         return validation.check(repository).withReleases(checked.releases(), checked.suppressed());
     }
 
@@ -289,9 +248,10 @@ final class ValidateCommand extends Command {
             reporting.printRefusal((format, style) -> format.write(refusal, refusal.errors(), style));
             return ExitCode.USER;
         }
-        int exitCode = print(ValidationReport.joined(
+        ValidationReport all = ValidationReport.joined(
                         Stream.concat(Stream.of(refusal), rendered.stream()).toList())
-                .withReleases(new Releases(releases, 0), List.of()));
+                .withReleases(new Releases(releases, 0), List.of());
+        int exitCode = print(comparison().ofValues(all, validation));
         return refused.isEmpty() ? exitCode : ExitCode.USER;
     }
 

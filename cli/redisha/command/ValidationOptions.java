@@ -33,7 +33,9 @@ final class ValidationOptions {
         never;
 
         boolean fails(Finding finding) {
-            return this != never && finding.severity().ordinal() <= ordinal();
+            return this != never
+                    && !finding.rule().equals(ValidationReport.SAFE)
+                    && finding.severity().ordinal() <= ordinal();
         }
     }
 

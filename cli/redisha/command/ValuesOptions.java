@@ -16,6 +16,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.check.Checks;
@@ -35,6 +39,7 @@ import redisha.values.MergedValues;
 import redisha.values.Profile;
 import redisha.values.ReleaseFiles;
 import redisha.values.SetOption;
+import redisha.values.ValuesFile;
 import redisha.values.ValuesReader;
 import redisha.values.ValuesSchema;
 import redisha.values.ValuesSearch.Section;
@@ -46,6 +51,9 @@ final class ValuesOptions {
     private static final Set<String> WITH_VALUES =
             Set.of("HelmRelease", "Application", "ApplicationSet", "HelmChart", "HelmChartConfig");
 
+    /** A file in the text of {@code --set-file}. */
+    private static final Pattern FILE = Pattern.compile("(?<==)[^,]+");
+
     private List<String> profiles = new ArrayList<>();
     private List<String> files = new ArrayList<>();
     private String under = "";
@@ -54,6 +62,7 @@ final class ValuesOptions {
     private List<String> textSets = new ArrayList<>();
     private List<String> fileSets = new ArrayList<>();
     private boolean lenient;
+    private boolean isChecked = true;
 
     void addTo(Command command) {
         command.add(repeated(String.class, given -> profiles = given, "--profile")
@@ -82,13 +91,36 @@ final class ValuesOptions {
         command.add(flag(given -> lenient = given, "--lenient").description("Unknown keys are warnings, not errors."));
     }
 
-    /** The same options with other files. */
-    ValuesOptions withFiles(List<String> others) {
+    /** The same options, with which only values of the wrong type are refused. */
+    ValuesOptions unchecked() {
+        ValuesOptions copy = withFiles(files, file -> file);
+        copy.lenient = true;
+        copy.isChecked = false;
+        return copy;
+    }
+
+    /** Equal for two sets of options with the same {@code --set} and its like, if their files have the same texts. */
+    Object content() {
+        return Stream.concat(files.stream(), fileSets.stream().flatMap(set -> FILE.matcher(set)
+                        .results()
+                        .map(MatchResult::group)))
+                .map(file -> file.equals("-") ? new Object() : ValuesFile.anyText(file))
+                .toList();
+    }
+
+    /**
+     * The same options with other files.
+     *
+     * @param setFile replaces each file of {@code --set-file}
+     */
+    ValuesOptions withFiles(List<String> others, UnaryOperator<String> setFile) {
         ValuesOptions copy = onlyFiles(others);
         copy.jsonSets = jsonSets;
         copy.typedSets = typedSets;
         copy.textSets = textSets;
-        copy.fileSets = fileSets;
+        copy.fileSets = fileSets.stream()
+                .map(set -> FILE.matcher(set).replaceAll(file -> Matcher.quoteReplacement(setFile.apply(file.group()))))
+                .toList();
         return copy;
     }
 
@@ -104,7 +136,7 @@ final class ValuesOptions {
 
     /** Whether a file has values, also inside a declaration, and no other objects. An empty file has none. */
     static boolean hasValues(String file) {
-        String text = WorkTree.text(Path.of(file));
+        String text = ValuesFile.anyText(file);
         return !text.isBlank()
                 && !isManifest(file, InputStream.nullInputStream())
                 && (!text.contains("apiVersion") || ValuesReader.holdsValues(text));
@@ -139,6 +171,17 @@ final class ValuesOptions {
     Map<String, Supplier<GivenValues>> givenByRelease(InputStream in) {
         ValuesSchema valuesSchema = ValuesSchema.load();
         return reader(valuesSchema, check(valuesSchema), in).givenByRelease(request(profiles, files));
+    }
+
+    /** The same, but files that cannot be read are refused only when their values are asked for. */
+    Map<String, Supplier<GivenValues>> byRelease(InputStream in) {
+        try {
+            return givenByRelease(in);
+        } catch (UserError unreadable) {
+            return Map.of("", () -> {
+                throw unreadable;
+            });
+        }
     }
 
     /** Reads the layers of releases that were found in a repository. Safe for several threads. */
@@ -273,7 +316,7 @@ final class ValuesOptions {
         return given(valuesSchema, request(profiles, files), in);
     }
 
-    private static GivenValues given(ValuesSchema valuesSchema, ValuesReader.Request request, InputStream in) {
+    private GivenValues given(ValuesSchema valuesSchema, ValuesReader.Request request, InputStream in) {
         return reader(valuesSchema, check(valuesSchema), in).given(request);
     }
 
@@ -282,8 +325,10 @@ final class ValuesOptions {
                 valuesSchema, check, in, file -> GivenDeclaration.in(file).flatMap(GivenDeclaration::values));
     }
 
-    private static Function<Tree, List<Finding>> check(ValuesSchema valuesSchema) {
-        return Checks.ofValues(schemaCheck(valuesSchema), valuesSchema);
+    private Function<Tree, List<Finding>> check(ValuesSchema valuesSchema) {
+        return isChecked
+                ? Checks.ofValues(schemaCheck(valuesSchema), valuesSchema)
+                : Checks.ofTypes(schemaCheck(valuesSchema), valuesSchema);
     }
 
     private static Function<Tree, List<Finding>> eachValue(ValuesSchema valuesSchema) {

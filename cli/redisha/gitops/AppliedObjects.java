@@ -17,6 +17,7 @@ import redisha.manifest.Manifests;
 import redisha.repository.Sign;
 import redisha.repository.WorkTree;
 import redisha.validate.MisspeltNames;
+import redisha.validate.NeededSecrets;
 import redisha.validate.input.Overlay;
 import redisha.validate.input.Overlays;
 import redisha.yaml.Tree;
@@ -48,6 +49,22 @@ final class AppliedObjects {
                 values.findings().add(notListed(root, "release", "the resources"));
             }
             unfollowed.forEach(change -> values.addUnseen(change, "kustomize may change the values"));
+            Trees.leaves(root.at("spec")).filter(this::missesHash).forEach(name -> values.findings()
+                    .add(Finding.warning(
+                            NeededSecrets.MISSING,
+                            name.where(),
+                            "",
+                            "the pods wait for this Secret, since kustomize adds a hash to its name but not to this value",
+                            "Set disableNameSuffixHash in the options of its generator.")));
+        }
+
+        private boolean missesHash(Field value) {
+            return value.path().matches(".*\\.(passwordSecret|existingSecret|tls\\.secretName)")
+                    && overlay.addsHash("Secret", value.written())
+                    && !overlay.mayRename(
+                            "Secret",
+                            root.manifest().kind(),
+                            value.path().replaceAll("\\[\\d+]", "").replace('.', '/'));
         }
     }
 
@@ -142,8 +159,12 @@ final class AppliedObjects {
 
     /** The prefixes and suffixes that a kustomization, or one that includes it, gives to names. */
     Stream<Field> nameAffixes(Field kustomization) {
-        return overlays.ofKustomization(WorkTree.folderOf(kustomization)).stream()
-                .flatMap(Overlay::nameAffixes);
+        return building(kustomization).flatMap(Overlay::nameAffixes);
+    }
+
+    /** The ways in which a kustomization is built. */
+    Stream<Overlay> building(Field kustomization) {
+        return overlays.ofKustomization(WorkTree.folderOf(kustomization)).stream();
     }
 
     /** The object whose name is one letter off, if none has the name of the reference. */

@@ -70,11 +70,14 @@ record ArgoCd(Applied object, Field root, Field source, WorkTree tree) {
 
     private Installation installation(Tool tool) {
         String name = root.at("metadata", "name").written();
+        Field destination = root.at("spec", "destination");
+        String cluster = destination.at("server").textOr(destination.at("name").written());
         return new Installation(
                 tool,
                 source.at("helm", "releaseName").textOr(name),
                 source.at("helm", "namespace")
                         .textOr(root.at("spec", "destination", "namespace").written()),
+                cluster.matches("in-cluster|https://kubernetes\\.default\\.svc/?") ? "" : cluster,
                 "",
                 "argocd app manifests " + Installation.word(name, "NAME"));
     }
@@ -94,7 +97,11 @@ record ArgoCd(Applied object, Field root, Field source, WorkTree tree) {
                         && !source.at("directory").exists();
         boolean isHere = path.matches("\\w.*")
                 && Git.whyAnother(WorkTree.fileOf(source), address).isEmpty();
-        return new ChartReference(mayBeChart ? (isHere ? "./" : "") + path : "", address, "", folder);
+        // The tags of another repository are not versions of redisha.
+        String tag = address.matches(".*\\bredisha\\b.*")
+                ? source.at("targetRevision").written()
+                : "";
+        return new ChartReference(mayBeChart ? (isHere ? "./" : "") + path : "", address, tag, folder);
     }
 
     /** Argo CD also finds the plugin without its name, by its values file. */

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import redisha.manifest.Field;
 import redisha.repository.Glob;
 import redisha.repository.GoTemplate;
+import redisha.repository.WorkTree;
 import redisha.values.Profile;
 
 /**
@@ -30,6 +31,8 @@ record ChartReference(String name, String repository, String version, Optional<P
 
     private static final Pattern NAMED =
             Pattern.compile("(?:.*/)?" + NAME + "(?:-(?<packed>\\d[^/]*)\\.tgz|:(?<tag>[^/]+)|[@?].*)?/?");
+
+    private static final Pattern MADE_BY = Pattern.compile("\"madeBy\" \"([^\"]*)\"");
 
     /** Whose chart it is. DandyDeveloper's has the same name, and the same path in its repository. */
     enum Maker {
@@ -92,11 +95,7 @@ record ChartReference(String name, String repository, String version, Optional<P
         if (!named.matches()) {
             return known;
         }
-        String major = Stream.of(named.group("packed"), named.group("tag"), version)
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElseThrow()
-                .replaceFirst("^[~^=v ]*(\\d+).*", "$1");
+        String major = namedVersion().replaceFirst("^[~^=v ]*(\\d+).*", "$1");
         String address = repository + "/" + name;
         if (isOfDandy(address) || major.equals("4")) {
             return Optional.of(Maker.OTHER);
@@ -105,6 +104,23 @@ record ChartReference(String name, String repository, String version, Optional<P
             return Optional.of(Maker.REDISHA);
         }
         return Optional.of(major.matches("[12]") ? Maker.BY_VERSION : Maker.UNKNOWN);
+    }
+
+    /** The name of an archive or an image may have it too. */
+    String namedVersion() {
+        Matcher named = NAMED.matcher(name);
+        return Stream.of("packed", "tag")
+                .filter(_ -> named.matches())
+                .map(named::group)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(version);
+    }
+
+    /** The version of the redisha that has generated the chart in a folder, or nothing. The chart's own version is the user's choice. */
+    static String madeBy(Path folder) {
+        Matcher version = MADE_BY.matcher(WorkTree.text(folder.resolve("templates/_release.tpl")));
+        return version.find() ? version.group(1) : "";
     }
 
     static boolean isOfDandy(String address) {

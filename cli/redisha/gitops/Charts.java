@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.gitops.ChartReference.Maker;
 import redisha.manifest.Field;
+import redisha.model.Project;
 import redisha.repository.Glob;
 import redisha.repository.GoTemplate;
 import redisha.repository.WorkTree;
@@ -32,7 +33,7 @@ final class Charts {
      *
      * @param parents outermost first
      */
-    private record Use(Maker maker, Optional<Path> folder, List<Parent> parents) {}
+    private record Use(Maker maker, String version, Optional<Path> folder, List<Parent> parents) {}
 
     /** @param dependency the entry of its Chart.yaml, or the Chart.yaml of a subchart that has no entry */
     private record Parent(Path folder, Field dependency) {
@@ -105,12 +106,14 @@ final class Charts {
                                     ? use.parents().get(0).dependency().where()
                                     : declaration.where(),
                             use.maker(),
+                            use.version(),
                             use.parents().stream()
                                     .map(parent -> parent.key() + ".")
                                     .collect(Collectors.joining()),
                             layers,
                             values.valuesPath(),
                             values.unseen(),
+                            values.unread(),
                             values.findings(),
                             values.repeated(),
                             values.files())));
@@ -122,11 +125,11 @@ final class Charts {
     private Stream<Use> uses(ChartReference chart, List<Parent> parents) {
         Optional<Field> described = chart.folder().flatMap(folder -> tree.document(folder.resolve("Chart.yaml")));
         if (described.isEmpty()) {
-            return chart.maker().map(maker -> new Use(maker, Optional.empty(), parents)).stream();
+            return chart.maker().map(maker -> new Use(maker, chart.namedVersion(), Optional.empty(), parents)).stream();
         }
         Path folder = chart.folder().orElseThrow();
         if (described.get().at("annotations", "generatedAs").exists()) {
-            return Stream.of(new Use(Maker.REDISHA, chart.folder(), parents));
+            return Stream.of(new Use(Maker.REDISHA, ChartReference.madeBy(folder), chart.folder(), parents));
         }
         // Links can give one chart any number of paths.
         if (parents.stream().anyMatch(parent -> WorkTree.isSame(parent.folder(), folder))) {
@@ -134,7 +137,7 @@ final class Charts {
         }
         List<Field> dependencies = dependencies(folder);
         if (dependencies.isEmpty() && described.get().at("name").written().equals(ChartReference.NAME)) {
-            return Stream.of(new Use(Maker.OTHER, Optional.empty(), parents));
+            return Stream.of(new Use(Maker.OTHER, "", Optional.empty(), parents));
         }
         return dependencies.stream()
                 .flatMap(dependency -> uses(
@@ -219,12 +222,20 @@ final class Charts {
                     // A generated chart has the values that it was made with. Its other values do not count as written.
                     layers.removeIf(layer -> layer.tree().where().equals(own.where()));
                     Tree.Mapping changed = Trees.difference(
-                            own.manifest().tree(), ValuesSchema.load().defaults());
+                            withoutRemovedKeys(own, use), ValuesSchema.load().defaults());
                     layers.add(0, Section.whole(changed, List.of()));
                     values.dependsOn(own);
                 });
         layers.add(0, Section.whole(Tree.Mapping.empty(declaration.where()), values.beside()));
         return Optional.of(layers);
+    }
+
+    /** The chart of another version has defaults for keys that this one lacks. */
+    private static Tree.Mapping withoutRemovedKeys(Field values, Use use) {
+        Tree.Mapping all = values.manifest().tree();
+        return use.version().isEmpty() || use.version().equals(Project.VERSION)
+                ? all
+                : Trees.knownTo(ValuesSchema.load().root(), all);
     }
 
     /** Whether the outermost of these parents has our section, which only the innermost one reads. */

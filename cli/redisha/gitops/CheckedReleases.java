@@ -10,7 +10,7 @@ import redisha.finding.Finding;
 import redisha.finding.Severity;
 import redisha.finding.Suppressed;
 import redisha.gitops.ChartReference.Maker;
-import redisha.manifest.Manifest;
+import redisha.validate.NeededSecrets;
 import redisha.validate.ReleaseReferences;
 import redisha.validate.ValidationReport;
 import redisha.validate.ValidationReport.Releases;
@@ -25,23 +25,18 @@ public record CheckedReleases(
         List<Finding> findings,
         List<Suppressed> suppressed,
         List<String> objects,
-        List<ReleaseReferences> references) {
+        List<ReleaseReferences> references,
+        List<NeededSecrets.Need> secrets) {
 
     /**
      * A finding in a layer that several releases share is reported once.
      *
      * @param unknown a warning for each release of which nothing can be read, and notes
-     * @param before the objects that the changed releases had
      */
-    static CheckedReleases of(
-            List<DeclaredRelease> releases,
-            List<Finding> unknown,
-            Judge judge,
-            Map<DeclaredRelease, List<Manifest>> before) {
+    static CheckedReleases of(List<DeclaredRelease> releases, List<Finding> unknown, Judge judge) {
         List<ReleaseCheck> checks = releases.parallelStream()
                 .filter(release -> release.maker() != Maker.OTHER)
-                .map(release -> new ReleaseCheck(
-                        release, before.containsKey(release) ? judge.after(before.get(release)) : judge))
+                .map(release -> new ReleaseCheck(release, judge))
                 .toList();
         Map<List<Object>, Finding> shared = new LinkedHashMap<>();
         Stream.concat(
@@ -69,7 +64,8 @@ public record CheckedReleases(
                         .distinct()
                         .toList(),
                 reports.stream().flatMap(report -> report.objects().stream()).toList(),
-                checks.stream().flatMap(check -> check.references().stream()).toList());
+                checks.stream().flatMap(check -> check.references().stream()).toList(),
+                checks.stream().flatMap(ReleaseCheck::secrets).toList());
     }
 
     /** Warnings that would be equal begin with a section or a file that only their release has. */

@@ -58,7 +58,8 @@ final class Declarations {
         }
         return tree.documents(file).stream().flatMap(root -> {
             if (root.at("helmCharts").exists()) {
-                return FileReleases.ofKustomize(root, objects);
+                return FileReleases.ofKustomize(root, objects)
+                        .flatMap(each -> objects.building(root).map(overlay -> each.builtIn(overlay, root.manifest())));
             }
             if (isFleet(root)) {
                 return FileReleases.ofFleet(root);

@@ -18,9 +18,11 @@ import redisha.yaml.RepeatedKey;
  * A release of a chart that is, or may be, redisha's.
  *
  * @param where the place that names the chart
+ * @param chartVersion of the redisha that made the chart, as far as the repository tells it
  * @param section the keys of parent charts above its values, each with a dot
  * @param layers the values of that chart, lowest first
  * @param valuesPath the key of the declaration that has values, or would have them
+ * @param unread what the repository has in the place of the unseen parts, by which a change of those shows
  * @param findings from reading the values
  * @param files all that it was read from
  */
@@ -28,10 +30,12 @@ record DeclaredRelease(
         Installation installation,
         Position where,
         Maker maker,
+        String chartVersion,
         String section,
         List<Section> layers,
         String valuesPath,
         List<Unseen> unseen,
+        List<Object> unread,
         List<Finding> findings,
         List<RepeatedKey> repeated,
         Set<Path> files) {
@@ -45,7 +49,18 @@ record DeclaredRelease(
 
     DeclaredRelease with(Installation other, Maker itsMaker) {
         return new DeclaredRelease(
-                other, where, itsMaker, section, layers, valuesPath, unseen, findings, repeated, files);
+                other,
+                where,
+                itsMaker,
+                chartVersion,
+                section,
+                layers,
+                valuesPath,
+                unseen,
+                unread,
+                findings,
+                repeated,
+                files);
     }
 
     /** The layers up to the last {@linkplain Unseen.Reach#STAND_IN stand-in}, as a release of Helm. Empty without one. */
@@ -60,7 +75,18 @@ record DeclaredRelease(
                 .mapToObj(index -> layers.subList(0, index + 1))
                 .reduce((fewer, more) -> more)
                 .map(lower -> new DeclaredRelease(
-                        byHelm, where, maker, section, lower, valuesPath, unseen, findings, repeated, files));
+                        byHelm,
+                        where,
+                        maker,
+                        chartVersion,
+                        section,
+                        lower,
+                        valuesPath,
+                        unseen,
+                        unread,
+                        findings,
+                        repeated,
+                        files));
     }
 
     /** All layers in one. */

@@ -81,7 +81,8 @@ final class FileReleases {
         Field targets = root.at("targetCustomizations");
         return (targets.isEmptyOrAbsent() ? Stream.of(targets) : targets.children())
                 .map(target -> new Declaration(
-                        Installation.byHelm(Tool.FLEET, helm.at("releaseName").written(), namespace, namespace),
+                        Installation.byHelm(Tool.FLEET, helm.at("releaseName").written(), namespace, namespace)
+                                .withDestination(target.at("name").written()),
                         helm.at("chart").where(),
                         chart,
                         values -> List.of(root, target).forEach(part -> addValuesOfFleet(part, values))));

@@ -1,7 +1,11 @@
 package redisha.gitops;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.finding.Shown;
 import redisha.gitops.AppliedObjects.Applied;
@@ -9,7 +13,8 @@ import redisha.manifest.Field;
 import redisha.manifest.NameFormat;
 import redisha.repository.WorkTree;
 import redisha.validate.MisspeltNames;
-import redisha.values.SetOption;
+import redisha.values.ValuesSchema;
+import redisha.yaml.Tree;
 
 /** Reads a HelmRelease. */
 record Flux(Applied release, AppliedObjects objects, WorkTree tree) {
@@ -94,14 +99,18 @@ record Flux(Applied release, AppliedObjects objects, WorkTree tree) {
 
     private void addValues(Field spec, ValueLayers values) {
         List<Field> entries = ValueLayers.listed(spec.at("valuesFrom")).toList();
-        entries.stream().filter(entry -> !entry.at("targetPath").exists()).forEach(entry -> addLayer(entry, values));
+        Map<Boolean, List<Field>> byHasPath = entries.stream()
+                .filter(entry -> !(entry.at("optional").isTrue() && lacksKey(entry, keyIn(entry))))
+                .collect(Collectors.partitioningBy(
+                        entry -> !entry.at("targetPath").isEmptyOrAbsent()));
+        byHasPath.get(false).forEach(entry -> addLayer(entry, values));
         ValueFiles.addInline(values, spec.at("values"));
-        entries.stream().filter(entry -> entry.at("targetPath").exists()).forEach(entry -> addValue(entry, values));
+        byHasPath.get(true).forEach(entry -> addValue(entry, values));
         ToolKeys.checkBesideValues(values, spec, SPEC);
         ToolKeys.check(values, release.root(), AppliedObjects.KEYS);
         ToolKeys.check(values, spec.at("chart"), "metadata spec");
         ToolKeys.check(values, spec.at("chart", "spec"), CHART);
-        entries.forEach(entry -> ToolKeys.check(values, entry, "kind name optional targetPath valuesKey"));
+        entries.forEach(entry -> ToolKeys.check(values, entry, "kind literal name optional targetPath valuesKey"));
         entries.forEach(entry -> checkName(entry, values));
         release.addChangesTo(values);
         objects.unlisted(release).filter(Flux::isPatchOfValues).forEach(patch -> {
@@ -132,7 +141,7 @@ record Flux(Applied release, AppliedObjects objects, WorkTree tree) {
     }
 
     private void addLayer(Field entry, ValueLayers values) {
-        String key = entry.at("valuesKey").textOr("values.yaml");
+        String key = keyIn(entry);
         List<Field> generators = generators(entry);
         Optional<Field> file = generators.stream()
                 .flatMap(generator -> generator.at("files").items().stream())
@@ -163,12 +172,17 @@ record Flux(Applied release, AppliedObjects objects, WorkTree tree) {
         Field path = entry.at("targetPath");
         Optional<Field> value =
                 data(entry, values).filter(found -> generators(entry).isEmpty());
-        // Flux takes quotes around the value as a wish for a string.
-        if (value.filter(found -> found.written().matches("[\\w./:-]+")).isPresent()) {
-            values.addParameter(SetOption.TYPED, path.written(), path, value.get());
+        if (value.filter(found ->
+                        found.tree() instanceof Tree.Scalar && !PartialRendering.isPlaceholder(found.written()))
+                .isPresent()) {
+            new FluxValue(path, value.get(), entry.at("literal").isTrue()).addTo(values);
         } else {
             values.addUnseenValue(path.written(), path, absent(entry));
         }
+    }
+
+    private static String keyIn(Field entry) {
+        return entry.at("valuesKey").textOr("values.yaml");
     }
 
     private List<Field> generators(Field entry) {
@@ -177,16 +191,43 @@ record Flux(Applied release, AppliedObjects objects, WorkTree tree) {
     }
 
     private Optional<Field> data(Field entry, ValueLayers values) {
-        String data = entry.at("kind").written().equals("Secret") ? "stringData" : "data";
-        Optional<Applied> object = objects.referred(entry, release)
-                .filter(found -> !found.root().manifest().isEncrypted());
+        Optional<Applied> object = objects.referred(entry, release);
+        if (object.filter(found -> found.root().manifest().isEncrypted()).isPresent()) {
+            if (!ValuesSchema.load().secret(entry.at("targetPath").written())) {
+                Stream.of("data", "stringData").forEach(part -> values.unread()
+                        .add(object.get().root().at(part, keyIn(entry)).written()));
+            }
+            return Optional.empty();
+        }
         object.ifPresent(found -> found.addChangesTo(values));
-        return object.map(found -> found.root().at(data, entry.at("valuesKey").textOr("values.yaml")))
+        return object.map(Applied::root)
+                .map(root ->
+                        kind(entry).equals("Secret") ? ofSecret(root, keyIn(entry)) : root.at("data", keyIn(entry)))
                 .filter(Field::exists);
     }
 
+    /** An absent field for a text that is not Base64, such as a placeholder. */
+    private static Field ofSecret(Field secret, String key) {
+        Field plain = secret.at("stringData", key);
+        Field encoded = secret.at("data", key);
+        if (plain.exists() || !encoded.exists()) {
+            return plain;
+        }
+        try {
+            String text = new String(
+                    Base64.getDecoder().decode(encoded.written().replaceAll("\\R", "")), StandardCharsets.UTF_8);
+            return new Field(
+                    encoded.manifest(),
+                    encoded.path(),
+                    new Tree.Scalar(text, text, true, encoded.where()),
+                    encoded.where());
+        } catch (IllegalArgumentException _) {
+            return plain;
+        }
+    }
+
     private String absent(Field entry) {
-        String key = entry.at("valuesKey").textOr("values.yaml");
+        String key = keyIn(entry);
         if (lacksKey(entry, key)) {
             return "this " + kind(entry) + " has no key " + NameFormat.quoted(Shown.name(key));
         }

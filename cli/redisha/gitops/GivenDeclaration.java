@@ -3,7 +3,6 @@ package redisha.gitops;
 import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +12,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.finding.Finding;
 import redisha.finding.Position;
-import redisha.gitops.EarlierReleases.Instance;
 import redisha.manifest.Field;
 import redisha.repository.GoTemplate;
 import redisha.repository.WorkTree;
@@ -83,18 +81,14 @@ public final class GivenDeclaration {
                 && unknownValues(releases.get(0)).isEmpty();
     }
 
-    List<Instance> instances() {
+    public List<Instance> instances() {
         return releases.stream()
-                .map(release -> new Instance(release, List.of()))
+                .map(release -> new Instance(release, Declaration.Route.DIRECT))
                 .toList();
     }
 
-    public CheckedReleases check(Judge judge, Optional<EarlierReleases> earlier) {
-        return CheckedReleases.of(
-                releases,
-                List.of(),
-                judge,
-                earlier.map(each -> each.objectsOf(instances(), judge)).orElseGet(IdentityHashMap::new));
+    public CheckedReleases check(Judge judge) {
+        return CheckedReleases.of(releases, List.of(), judge);
     }
 
     /** The values that can be seen, with a warning if they are not all. Empty if there are several releases. */

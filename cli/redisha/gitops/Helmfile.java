@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import redisha.manifest.Field;
+import redisha.repository.Glob;
 import redisha.repository.GoTemplate;
 import redisha.repository.WorkTree;
 import redisha.values.SetOption;
@@ -64,6 +65,9 @@ final class Helmfile {
                                 Tool.HELMFILE,
                                 name,
                                 filled(setting(release, "namespace"), release),
+                                environment.equals(DEFAULT)
+                                        ? setting(release, "kubeContext").written()
+                                        : environment,
                                 "",
                                 command(tree.name(file), environment, name)),
                         chartName.where(),
@@ -199,6 +203,10 @@ final class Helmfile {
             }
         }
         settings(release, "secrets").forEach(each -> values.addUnseen(each, "a values file is encrypted"));
+        settings(release, "secrets")
+                .flatMap(ValueLayers::listed)
+                .flatMap(entry -> Glob.files(folder, filled(entry, release).replace(ENVIRONMENT, environment)).stream())
+                .forEach(encrypted -> values.unread().add(WorkTree.text(encrypted)));
         settings(release, "setTemplate").forEach(each -> values.addUnseen(each, "a template makes some values"));
         settings(release, "set")
                 .flatMap(ValueLayers::listed)

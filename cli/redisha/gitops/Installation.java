@@ -7,10 +7,15 @@ import redisha.repository.GoTemplate;
  *
  * @param name of the release; empty if the declaration has none
  * @param namespace empty if the declaration has none
+ * @param destination the cluster or environment, if the declaration names one
  * @param valuesCommand prints the finished values; empty if the tool has no such command
  * @param objectsCommand prints the finished objects
  */
-public record Installation(Tool tool, String name, String namespace, String valuesCommand, String objectsCommand) {
+public record Installation(
+        Tool tool, String name, String namespace, String destination, String valuesCommand, String objectsCommand) {
+    Installation(Tool tool, String name, String namespace, String valuesCommand, String objectsCommand) {
+        this(tool, name, namespace, "", valuesCommand, objectsCommand);
+    }
 
     /** For a tool that leaves its work to Helm, which stores the release in this namespace. */
     static Installation byHelm(Tool tool, String name, String namespace, String storage) {
@@ -33,12 +38,16 @@ public record Installation(Tool tool, String name, String namespace, String valu
     }
 
     Installation withValuesCommand(String command) {
-        return new Installation(tool, name, namespace, command, objectsCommand);
+        return new Installation(tool, name, namespace, destination, command, objectsCommand);
+    }
+
+    Installation withDestination(String other) {
+        return new Installation(tool, name, namespace, other, valuesCommand, objectsCommand);
     }
 
     /** The values of a parent chart are not those of redisha, so no command prints these. */
     Installation ofSubchart() {
-        return new Installation(tool, name, namespace, "", objectsCommand);
+        return withValuesCommand("");
     }
 
     /** A plain pipe would pass if the command fails, since empty values are valid. An input without objects is not. */

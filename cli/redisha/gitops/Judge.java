@@ -11,9 +11,6 @@ public interface Judge {
     /** @throws UserError when the values are refused */
     Rendered render(Installation installation, Set<String> assumedApis, List<Section> layers);
 
-    /** The judge of a release that had these objects before. */
-    Judge after(List<Manifest> earlier);
-
     /** The objects of a release, and what was found in them. */
     record Rendered(List<Manifest> manifests, ValidationReport report) {}
 }

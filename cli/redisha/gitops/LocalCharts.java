@@ -63,6 +63,27 @@ record LocalCharts(WorkTree tree, Charts charts, Set<Path> read) {
         return all;
     }
 
+    /**
+     * The values files beside a parent chart that nothing installs, which have no section for redisha's chart. They need no check of
+     * their own, but the change that gives one its first section is a change of a release.
+     */
+    Stream<Declaration> otherEnvironments(List<DeclaredRelease> found) {
+        return found.stream()
+                .filter(release -> release.installation().tool() == Tool.HELM)
+                .map(release -> WorkTree.absolute(release.where().source()))
+                .filter(file -> file.endsWith("Chart.yaml"))
+                .distinct()
+                .flatMap(chart -> tree.files().stream()
+                        .filter(file -> file.getParent().equals(chart.getParent()) && !read.contains(file))
+                        .filter(file -> WorkTree.fileName(file).matches("values.+\\.ya?ml|.+values\\.ya?ml"))
+                        .filter(file -> !new Git().mayKeepOut(file))
+                        .flatMap(file -> tree.document(file).stream())
+                        .map(file -> byHand(
+                                tree.document(chart).orElseThrow(),
+                                "",
+                                values -> ValueFiles.add(values, file, Optional.of(WorkTree.fileOf(file))))));
+    }
+
     /** Of the files that were not read whole, those count that mention the chart, or else one for all of them. */
     private static Stream<Declaration> likely(Path folder, List<Declaration> declared, List<Declaration> unread) {
         List<Declaration> likely = Stream.concat(

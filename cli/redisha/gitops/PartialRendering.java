@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import redisha.check.Basis;
@@ -14,6 +15,7 @@ import redisha.finding.Position;
 import redisha.finding.Severity;
 import redisha.finding.UserError;
 import redisha.gitops.Unseen.Reach;
+import redisha.manifest.Field;
 import redisha.repository.GoTemplate;
 import redisha.values.ValuesSearch.Section;
 import redisha.yaml.Placeholder;
@@ -45,12 +47,17 @@ final class PartialRendering {
 
     /** Empty if even the values that are left are refused. */
     Optional<Judge.Rendered> run(Judge judge) {
+        Optional<Judge.Rendered> rendered = attempt((apis, left) -> judge.render(release.installation(), apis, left));
+        rendered.ifPresent(each -> add(each.report().findings()));
+        return rendered;
+    }
+
+    /** The same with any renderer, which takes the assumed APIs and the layers. */
+    <T> Optional<T> attempt(BiFunction<Set<String>, List<Section>, T> renderer) {
         Set<String> apis = release.mayKnow(MONITORS) ? Set.of(MONITORS) : Set.of();
         while (true) {
             try {
-                Judge.Rendered rendered = judge.render(release.installation(), apis, layers);
-                add(rendered.report().findings());
-                return Optional.of(rendered);
+                return Optional.of(renderer.apply(apis, layers));
             } catch (UserError refused) {
                 List<Finding> refusal = refused.asFindings(release.where());
                 if (!leaveToHelm(refusal) && !leaveOut(refusal)) {
@@ -58,6 +65,12 @@ final class PartialRendering {
                 }
             }
         }
+    }
+
+    /** Those that are left, in one layer. */
+    Field values() {
+        return Trees.field(
+                layers.stream().map(Section::values).reduce(Trees::merged).orElseThrow());
     }
 
     boolean lacksValues() {

@@ -9,10 +9,14 @@ import redisha.finding.Finding;
 import redisha.finding.Severity;
 import redisha.gitops.ChartReference.Maker;
 import redisha.gitops.Unseen.Reach;
+import redisha.manifest.AwaitedSecret;
 import redisha.manifest.Field;
+import redisha.manifest.Reference;
 import redisha.repository.Glob;
 import redisha.repository.GoTemplate;
 import redisha.repository.WorkTree;
+import redisha.validate.NeededSecrets;
+import redisha.validate.NeededSecrets.Need;
 import redisha.validate.ReleaseReferences;
 import redisha.validate.ValidationReport;
 import redisha.values.ValuesReader;
@@ -53,6 +57,8 @@ final class ReleaseCheck {
         Trees.leaves(written)
                 .filter(ReleaseCheck::isFilledInLater)
                 .forEach(value -> unseen.add(new Unseen(value.where(), Unseen.FILLED, Reach.NOTHING)));
+        rendered.ifPresent(
+                whole -> NeededSecrets.ofOwn(whole.manifests(), release.where()).forEach(findings::add));
         weigh(judge);
     }
 
@@ -129,6 +135,26 @@ final class ReleaseCheck {
                         release.installation().namespace(),
                         whole.manifests(),
                         Trees.leaves(release.written()).toList()));
+    }
+
+    /** Those that its values name, and those of passwords that only Helm itself would generate. */
+    Stream<Need> secrets() {
+        String namespace = release.installation().namespace();
+        boolean isInParent = !release.section().isEmpty();
+        boolean seesCluster = release.installation().tool().seesCluster();
+        Stream<Need> named = references().stream()
+                .flatMap(each -> each.references().stream())
+                .filter(reference -> reference.kind().equals("Secret"))
+                .map(Reference::name)
+                .map(name -> new Need(name.textOrEmpty(), namespace, name.where(), "", isInParent, seesCluster));
+        boolean hasStandIn = release.unseen().stream().anyMatch(part -> part.reach() == Unseen.Reach.STAND_IN);
+        Stream<Need> awaited =
+                rendered.filter(_ -> isOurs && rendering.isWhole() && !seesCluster && !hasStandIn).stream()
+                        .flatMap(whole -> whole.manifests().stream())
+                        .flatMap(object -> AwaitedSecret.of(object).stream())
+                        .map(secret -> new Need(
+                                secret.name(), namespace, release.where(), secret.command(), isInParent, false));
+        return Stream.concat(named, awaited).distinct();
     }
 
     static Finding otherChart(DeclaredRelease release) {

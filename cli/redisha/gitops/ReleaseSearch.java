@@ -3,16 +3,16 @@ package redisha.gitops;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import redisha.finding.Finding;
-import redisha.gitops.EarlierReleases.Instance;
+import redisha.finding.Position;
+import redisha.finding.Severity;
 import redisha.repository.Sign;
 import redisha.repository.WorkTree;
 import redisha.values.ValuesReader;
@@ -44,8 +44,9 @@ public final class ReleaseSearch {
     private final WorkTree tree;
 
     /** Overlays that change nothing in a release share it. */
-    private final Map<DeclaredRelease, Set<List<String>>> releases = new LinkedHashMap<>();
+    private final Map<DeclaredRelease, Set<Declaration.Route>> releases = new LinkedHashMap<>();
 
+    private final List<Instance> instances = new ArrayList<>();
     private final Set<Path> read = new HashSet<>();
     private final List<Finding> unknown = new ArrayList<>();
 
@@ -60,6 +61,8 @@ public final class ReleaseSearch {
             tree.addSurroundings();
             if (tree.files().stream().anyMatch(file -> file.endsWith(ArgoCd.PLUGIN_FILE)) || anyHas(OF_CHART)) {
                 search();
+                releases.forEach(
+                        (release, routes) -> routes.forEach(route -> instances.add(new Instance(release, route))));
                 releases.keySet().removeIf(release -> release.files().stream().noneMatch(tree::isInput));
                 read.removeIf(file -> !tree.isInput(file));
             }
@@ -76,20 +79,22 @@ public final class ReleaseSearch {
         for (Declaration declaration : declarations) {
             charts.releases(declaration, read).forEach(release -> add(release, declaration));
         }
-        new LocalCharts(tree, charts, read)
-                .declarations(declarations, !unknown.isEmpty())
-                .forEach(declaration -> {
-                    charts.releases(declaration, read).forEach(release -> add(release, declaration));
-                    // Broken YAML is still reported as that.
-                    Path file = WorkTree.absolute(declaration.where().source());
-                    if (tree.isBroken(file) && !WorkTree.isTemplate(file)) {
-                        read.remove(file);
-                    }
-                });
+        LocalCharts local = new LocalCharts(tree, charts, read);
+        local.declarations(declarations, !unknown.isEmpty()).forEach(declaration -> {
+            charts.releases(declaration, read).forEach(release -> add(release, declaration));
+            // Broken YAML is still reported as that.
+            Path file = WorkTree.absolute(declaration.where().source());
+            if (tree.isBroken(file) && !WorkTree.isTemplate(file)) {
+                read.remove(file);
+            }
+        });
+        local.otherEnvironments(List.copyOf(releases.keySet()))
+                .flatMap(declaration -> charts.releases(declaration, new HashSet<>()).stream())
+                .forEach(release -> instances.add(new Instance(release, Declaration.Route.DIRECT)));
     }
 
     private void add(DeclaredRelease release, Declaration declaration) {
-        releases.computeIfAbsent(release, key -> new LinkedHashSet<>()).add(declaration.overlay());
+        releases.computeIfAbsent(release, key -> new LinkedHashSet<>()).add(declaration.route());
     }
 
     private void addUnknown(Path file, List<Finding> found) {
@@ -129,17 +134,19 @@ public final class ReleaseSearch {
         return releases.isEmpty() && unknown.isEmpty();
     }
 
-    List<Instance> instances() {
-        return releases.entrySet().stream()
-                .flatMap(each -> each.getValue().stream().map(overlay -> new Instance(each.getKey(), overlay)))
-                .toList();
+    /** Those of the whole repository, if the input may have a part of any. */
+    public List<Instance> instances() {
+        return instances;
     }
 
-    public CheckedReleases check(Judge judge, Optional<EarlierReleases> earlier) {
-        return CheckedReleases.of(
-                List.copyOf(releases.keySet()),
-                unknown,
-                judge,
-                earlier.map(each -> each.objectsOf(instances(), judge)).orElseGet(IdentityHashMap::new));
+    /** The places where a file of the input installs the chart in a way that cannot be read. */
+    public Stream<Position> unreadPlaces() {
+        return unknown.stream()
+                .filter(finding -> finding.severity() == Severity.WARNING)
+                .map(Finding::where);
+    }
+
+    public CheckedReleases check(Judge judge) {
+        return CheckedReleases.of(List.copyOf(releases.keySet()), unknown, judge);
     }
 }

@@ -11,5 +11,10 @@ public enum Tool {
     HELMFILE,
     KUSTOMIZE,
     /** Nothing in the repository installs this parent chart, so a command line has to. */
-    HELM
+    HELM;
+
+    /** Whether it runs Helm against the cluster, so that a chart can generate a password and find it again. */
+    boolean seesCluster() {
+        return this != ARGO_CD && this != ARGO_CD_PLUGIN && this != KUSTOMIZE;
+    }
 }

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import redisha.finding.Position;
 import redisha.manifest.Field;
 import redisha.validate.input.Overlay;
+import redisha.values.Key;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
 
@@ -62,6 +63,19 @@ final class Trees {
                 entries.put(key, entry);
             }
         });
+        return new Tree.Mapping(entries, map.where());
+    }
+
+    /** Without the keys that the schema lacks. */
+    static Tree.Mapping knownTo(Key schema, Tree.Mapping map) {
+        if (!schema.structured()) {
+            return map;
+        }
+        Map<String, Tree.Entry> entries = new LinkedHashMap<>(map.entries());
+        entries.keySet().retainAll(schema.properties().keySet());
+        entries.replaceAll((key, entry) -> entry.value() instanceof Tree.Mapping inner
+                ? new Tree.Entry(key, entry.where(), knownTo(schema.properties().get(key), inner))
+                : entry);
         return new Tree.Mapping(entries, map.where());
     }
 

@@ -32,7 +32,11 @@ record Unseen(Position where, String reason, Reach reach, List<Tree.Mapping> bel
         /** The same, but files of this repository were read in its place. They are the last of the values below it. */
         STAND_IN,
         /** The values that were read may not apply at all. */
-        EVERYTHING
+        EVERYTHING;
+
+        boolean mayChangeRelease() {
+            return this == OBJECTS || this == VALUES || this == EVERYTHING;
+        }
     }
 
     Unseen(Position where, String reason, Reach reach) {

@@ -89,6 +89,7 @@ final class ValueFiles {
             String shown = name.isEmpty() || name.contains(":")
                     ? "a values file"
                     : "the values file " + NameFormat.quoted(name);
+            found.ifPresent(file -> values.unread().add(WorkTree.text(file)));
             values.addUnseen(entry.where(), shown + " " + obstacle.get(), Unseen.Reach.VALUES);
         } else {
             Path file = found.orElseThrow();
@@ -111,11 +112,13 @@ final class ValueFiles {
             Tree.Mapping layer = ValuesFile.map(entry.where().source(), documents);
             if (layer.get("sops") instanceof Tree.Mapping) {
                 values.addUnseen(entry, "a values file is encrypted");
+                values.unread().add(layer.plain());
                 return;
             }
             if (GoTemplate.hasStatements(template)) {
                 // What is wrong in a line of the template itself is wrong whenever that line is used.
                 values.addUnseen(entry, "a template makes some values");
+                values.unread().add(template);
             } else {
                 values.repeated().addAll(twice);
             }

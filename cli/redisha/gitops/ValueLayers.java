@@ -28,6 +28,7 @@ final class ValueLayers {
     private final WorkTree tree;
     private final List<Tree.Mapping> layers = new ArrayList<>();
     private final List<Unseen> unseen = new ArrayList<>();
+    private final List<Object> unread = new ArrayList<>();
     private final List<Finding> findings = new ArrayList<>();
     private final List<Tree.Entry> beside = new ArrayList<>();
     private final Set<Path> files = new LinkedHashSet<>();
@@ -52,6 +53,11 @@ final class ValueLayers {
 
     List<Unseen> unseen() {
         return unseen;
+    }
+
+    /** What the repository has in the place of the unseen parts. */
+    List<Object> unread() {
+        return unread;
     }
 
     List<Finding> findings() {
@@ -130,6 +136,7 @@ final class ValueLayers {
         set(SetOption.STRING, path, name, UNSEEN, name.where());
         if (!ValuesSchema.load().secret(path)) {
             unseen.add(new Unseen(name.where(), reason, Reach.NOTHING));
+            unread.add(path);
         }
     }
 
@@ -142,11 +149,15 @@ final class ValueLayers {
             return;
         }
         try {
-            Tree.Mapping below = layers.stream().reduce(Tree.Mapping.empty(where), ValuesFile::merged);
-            layers.add(SetExpression.of(option, path, name.where(), text, where).changeOf(below));
+            add(SetExpression.of(option, path, name.where(), text, where), where);
         } catch (UserError unreadable) {
             addUnseen(name, "a parameter cannot be read as for --set");
         }
+    }
+
+    /** @throws UserError when its path does not fit the values so far */
+    void add(SetExpression set, Position where) {
+        layers.add(set.changeOf(layers.stream().reduce(Tree.Mapping.empty(where), ValuesFile::merged)));
     }
 
     /** As with {@code --profile}, it lies over the profiles that the values name. */
@@ -166,11 +177,17 @@ final class ValueLayers {
     void addUnseen(Field entry, String reason, Reach reach) {
         if (!entry.isEmptyOrAbsent()) {
             addUnseen(entry.where(), reason, reach);
+            if (reach.mayChangeRelease()) {
+                unread.add(entry.plain());
+            }
         }
     }
 
     void addUnseen(Position where, String reason, Reach reach) {
         unseen.add(new Unseen(where, reason, reach, List.copyOf(layers)));
+        if (reach.mayChangeRelease()) {
+            unread.add(reach);
+        }
     }
 
     /** Notes something that changes the rendered objects, if the entry exists. */

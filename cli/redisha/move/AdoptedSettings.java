@@ -80,10 +80,9 @@ public record AdoptedSettings(Map<String, Object> values) {
     /** A warning for values that would undo some of them. */
     public Optional<String> undoneBy(GivenValues given) {
         return lines(given)
-                .map(lines ->
-                        "redisha: warning: these values undo settings that 'redisha move' took over from the old server."
-                                + " Redis cannot load data that needs a missing command, module or database. To keep them, add:\n"
-                                + lines);
+                .map(lines -> "these values undo settings that 'redisha move' took over from the old server."
+                        + " Redis cannot load data that needs a missing command, module or database. To keep them, add:\n"
+                        + lines);
     }
 
     private Optional<String> lines(GivenValues given) {

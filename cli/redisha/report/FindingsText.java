@@ -36,7 +36,8 @@ final class FindingsText {
                 .filter(finding -> Unchecked.of(finding).isPresent())
                 .toList();
         boolean isBrief = unchecked.size() > MOST_NOTES && !isVerbose;
-        boolean isLong = report.findings().size() - unchecked.size() > MOST_FINDINGS && !isVerbose;
+        long safe = report.findings().stream().filter(FindingsText::isSafe).count();
+        boolean isLong = report.findings().size() - unchecked.size() - safe > MOST_FINDINGS && !isVerbose;
         Map<String, Integer> counts = new HashMap<>();
         List<Finding> shown = new ArrayList<>();
         List<Finding> more = new ArrayList<>();
@@ -44,6 +45,8 @@ final class FindingsText {
         for (Finding finding : report.findings()) {
             if (finding.rule().equals(ValidationReport.ONE_FOLDER)) {
                 advice.add(finding);
+            } else if (isSafe(finding)) {
+                (safe > MOST_NOTES && !isVerbose ? more : shown).add(finding);
             } else if (Unchecked.of(finding).isEmpty()) {
                 int count = counts.merge(finding.severity() + finding.rule(), 1, Integer::sum);
                 boolean isOwnLine =
@@ -81,6 +84,10 @@ final class FindingsText {
         return style.detail() == Style.Detail.QUIET
                 ? text.toString()
                 : text.append(Text.oneLine(report.summary())).append('\n').toString();
+    }
+
+    private static boolean isSafe(Finding finding) {
+        return finding.rule().equals(ValidationReport.SAFE);
     }
 
     /** One line for each severity and rule, with the number of findings and the first place. */

@@ -2,135 +2,215 @@ package redisha.repository;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.ProcessBuilder.Redirect;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.Set;
 import java.util.stream.Stream;
-import redisha.finding.UserError;
 import redisha.manifest.OutputFolder;
 
-/**
- * The files of a repository as they were before a change. They are in a temporary folder until this is closed.
- *
- * @param revision as the user wrote it
- * @param top of the repository
- * @param copy stands for the top
- * @param renamed the earlier name of each file that Git knows to have moved, both from the top
- */
-public record BaseCommit(String revision, Path top, Path copy, Map<Path, String> renamed) implements AutoCloseable {
+/** The files of a repository as they were before a change. They are in a temporary folder until this is closed. */
+public final class BaseCommit implements Base {
+    public static final String DEEPEN = "Run 'git fetch --unshallow' first, or clone with the whole history.";
+
+    private final String revision;
+    private final String commit;
+    private final boolean isWhereItBegan;
+    private final GitProgram git;
+    private final ChangedFiles changes;
+    private final Path copy;
+
+    /** What Git knows about a file of today. */
+    public enum Tracking {
+        TRACKED,
+        /** Git has only the commit of its submodule, and that is the same as in the base. */
+        IN_SAME_SUBMODULE,
+        IN_CHANGED_SUBMODULE,
+        UNTRACKED
+    }
+
+    private BaseCommit(String revision, String commit, boolean isWhereItBegan, GitProgram git, ChangedFiles changes)
+            throws IOException {
+        this.revision = revision;
+        this.commit = commit;
+        this.isWhereItBegan = isWhereItBegan;
+        this.git = git;
+        this.changes = changes;
+        this.copy = Files.createTempDirectory("redisha-base");
+    }
+
     /**
      * Reads the commit at which HEAD has left the revision, or the revision itself if the clone lacks that commit.
      *
      * @param near a file or folder of the repository
-     * @param lack is told why there is no base
-     * @throws UserError when a complete clone has no such revision
      */
-    public static Optional<BaseCommit> of(String revision, Path near, Consumer<String> lack) {
-        Optional<Path> top = Git.top(near);
-        if (revision.isEmpty() || top.isEmpty()) {
-            lack.accept(revision.isEmpty() ? "--base is empty" : "the files are in no Git repository");
-            return Optional.empty();
+    public static Base of(String revision, Path near) {
+        String example = "Name the branch into which the change is merged, such as origin/main";
+        Optional<GitProgram> found = Git.top(near).map(GitProgram::new);
+        if (revision.isEmpty()) {
+            return new Missing("--base is empty", example + ".");
+        } else if (found.isEmpty()) {
+            return new Missing("the files are in no Git repository", "Give the earlier values with --from instead.");
+        }
+        GitProgram git = found.get();
+        Optional<String> head = git.commit("HEAD");
+        Optional<String> tip = git.commit(revision);
+        if (git.run("rev-parse", "--git-dir").isEmpty()) {
+            return new Missing(
+                    "git is not installed, or refuses to read the repository",
+                    "Install git. If 'git status' complains of the owner, set safe.directory as it says.");
+        } else if (tip.isEmpty()) {
+            return new Missing(
+                    (git.isShallow() ? "this shallow clone" : "the repository") + " has no commit '" + revision + "'",
+                    example + ", and fetch it first.");
+        }
+        Optional<String> common =
+                git.run("merge-base", "HEAD", tip.get()).or(() -> tip.filter(each -> isParent(each, git)));
+        Base base = checkedOut(revision, common.orElse(tip.get()), common.isPresent() || !git.isShallow(), git);
+        if (base instanceof BaseCommit itself
+                && common.equals(head)
+                && itself.changes.changed().isEmpty()) {
+            base.close();
+            return new Missing(
+                    revision + " already has the commit that is checked out, and no file differs from it",
+                    "After a push to that branch, give --base the commit from before the push.");
+        }
+        return base;
+    }
+
+    /** A shallow clone hides the parents of HEAD from all other commands. CI systems check out such a merge with the base. */
+    private static boolean isParent(String commit, GitProgram git) {
+        return git.run("cat-file", "commit", "HEAD")
+                .filter(text -> text.lines().anyMatch(("parent " + commit)::equals))
+                .isPresent();
+    }
+
+    /** With an index of its own, git changes nothing in the repository. */
+    private static Base checkedOut(String revision, String commit, boolean isWhereItBegan, GitProgram git) {
+        Missing unreadable = new Missing(
+                "git cannot check out the files of " + revision,
+                "Run 'git archive " + commit + " >/dev/null' to see why.");
+        Optional<ChangedFiles> changes = ChangedFiles.since(commit, git);
+        if (changes.isEmpty()) {
+            return unreadable;
         }
         try {
-            Optional<String> commit = commit(revision, top.get(), lack);
-            return commit.isEmpty() ? Optional.empty() : Optional.of(checkedOut(revision, top.get(), commit.get()));
+            BaseCommit base = new BaseCommit(revision, commit, isWhereItBegan, git, changes.get());
+            Path folder = Files.createDirectory(base.copy.resolve(".git"));
+            Files.writeString(folder.resolve("config"), Git.remotes(git.top()));
+            GitProgram apart = new GitProgram(
+                    git.top(),
+                    Map.of("GIT_INDEX_FILE", folder.resolve("index").toString(), "GIT_LFS_SKIP_SMUDGE", "1"));
+            if (apart.run("read-tree", "--no-sparse-checkout", commit)
+                    .flatMap(_ -> apart.run("checkout-index", "--all", "--prefix=" + base.copy + "/"))
+                    .isPresent()) {
+                return base;
+            }
+            base.close();
+            return unreadable;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static Optional<String> commit(String revision, Path top, Consumer<String> lack) {
-        Optional<String> isShallow = git(top, Map.of(), "rev-parse", "--is-shallow-repository");
-        if (isShallow.isEmpty()) {
-            lack.accept("git is not installed, or refuses to read " + top + " ('git status' says why)");
-            return Optional.empty();
-        }
-        Optional<String> named =
-                git(top, Map.of(), "rev-parse", "--verify", "--quiet", "--end-of-options", revision + "^{commit}");
-        if (named.isEmpty() && isShallow.get().equals("false")) {
-            throw new UserError(
-                    "--base: the repository has no commit '" + revision + "'",
-                    "Name the branch into which the change is merged, such as origin/main, and fetch it first.");
-        } else if (named.isEmpty()) {
-            lack.accept("this shallow clone does not have " + revision);
-        }
-        return named.map(tip -> git(top, Map.of(), "merge-base", "HEAD", tip).orElse(tip));
+    /** As the user wrote it. */
+    public String revision() {
+        return revision;
     }
 
-    /** With an index of its own, git changes nothing in the repository. */
-    private static BaseCommit checkedOut(String revision, Path top, String commit) throws IOException {
-        BaseCommit base =
-                new BaseCommit(revision, top, Files.createTempDirectory("redisha-base"), renamed(top, commit));
-        Path index = Files.createDirectory(base.copy.resolve(".git")).resolve("index");
-        Map<String, String> variables = Map.of("GIT_INDEX_FILE", index.toString(), "GIT_LFS_SKIP_SMUDGE", "1");
-        if (git(top, variables, "read-tree", "--no-sparse-checkout", commit)
-                .flatMap(read -> git(top, variables, "checkout-index", "--all", "--prefix=" + base.copy + "/"))
-                .isEmpty()) {
-            base.close();
-            throw new UserError(
-                    "--base: git cannot check out the files of " + revision,
-                    "Run 'git archive " + commit + " >/dev/null' to see why.");
-        }
-        return base;
+    /** False for the tip of the revision in a shallow clone, which may have changes that HEAD has never seen. */
+    public boolean isWhereItBegan() {
+        return isWhereItBegan;
     }
 
-    private static Map<Path, String> renamed(Path top, String commit) {
-        String[] fields = git(
-                        top, Map.of(), "diff", "--name-status", "--find-renames", "--diff-filter=R", "-z", commit, "--")
+    /**
+     * The commits before each of the last changes of these files of the base, the newest first.
+     *
+     * @return an empty text in place of the commit before the very first one
+     */
+    public List<String> beforeChangesOf(Collection<Path> files, int most) {
+        Stream<String> options = Stream.of(
+                "--literal-pathspecs", "log", "--first-parent", "-n", "" + most, "--format=<%P", commit, "--");
+        Stream<String> paths =
+                files.stream().filter(file -> file.startsWith(copy)).map(file -> Glob.relative(copy, file));
+        return git.run(Stream.concat(options, paths).toList())
                 .orElse("")
-                .split("\0");
-        Map<Path, String> renamed = new HashMap<>();
-        for (int i = 0; i + 2 < fields.length; i += 3) {
-            renamed.put(Path.of(fields[i + 2]), fields[i + 1]);
-        }
-        return renamed;
-    }
-
-    /** What git prints; empty if it fails. */
-    private static Optional<String> git(Path top, Map<String, String> variables, String... arguments) {
-        ProcessBuilder command = new ProcessBuilder(
-                        Stream.concat(Stream.of("git"), Stream.of(arguments)).toList())
-                .directory(top.toFile())
-                .redirectError(Redirect.DISCARD);
-        command.environment().putAll(variables);
-        try {
-            Process process = command.start();
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return Optional.of(output.strip())
-                    .filter(text -> process.onExit().join().exitValue() == 0);
-        } catch (IOException notInstalled) {
-            return Optional.empty();
-        }
-    }
-
-    /** These files or folders as they were, without those that are new. What is outside the repository stays. */
-    public List<String> earlier(List<String> paths) {
-        return paths.stream()
-                .map(WorkTree::absolute)
-                .map(path -> path.startsWith(top) ? earlier(top.relativize(path)) : path)
-                .filter(Files::exists)
-                .map(Path::toString)
+                .lines()
+                .map(line -> line.replaceAll("<| .*", ""))
+                .filter(parent -> !parent.isEmpty() || !git.isShallow())
                 .toList();
     }
 
+    /** Another commit of the same repository. */
+    public Base at(String other) {
+        return checkedOut(other.substring(0, 8), other, true, git);
+    }
+
+    /** This file or folder as it was; empty if it is new. What is outside the repository stays. */
+    public Optional<Path> earlier(String name) {
+        Path path = WorkTree.absolute(name);
+        return Optional.of(path.startsWith(git.top()) ? earlier(git.top().relativize(path)) : path)
+                .filter(Files::exists);
+    }
+
     private Path earlier(Path fromTop) {
-        return copy.resolve(renamed.getOrDefault(fromTop, fromTop.toString()));
+        return copy.resolve(changes.earlierNames().getOrDefault(fromTop, fromTop));
     }
 
-    /** The same input as it was. */
+    /** The same input as it was, with the rest of the repository, from where a release may have moved into it. */
     public WorkTree earlier(WorkTree now) {
-        return new WorkTree(earlier(now.paths()), path -> now.isExcluded(present(path)));
+        List<String> paths = now.paths().stream()
+                .flatMap(path -> earlier(path).stream())
+                .map(Path::toString)
+                .toList();
+        WorkTree tree = new WorkTree(
+                paths.isEmpty() ? List.of(copy.toString()) : paths,
+                path -> !path.equals(copy) && now.isExcluded(present(path)));
+        tree.addSurroundings();
+        return tree;
     }
 
-    /** The place that an earlier file has in the repository. */
+    /** The files that the change deletes, as they were. */
+    public Stream<Path> deleted() {
+        return changes.deleted().stream().map(copy::resolve);
+    }
+
+    /** The place that an earlier file has now, if Git knows that it has moved. */
     public Path present(Path earlier) {
-        return earlier.startsWith(copy) ? top.resolve(copy.relativize(earlier)) : earlier;
+        if (!earlier.startsWith(copy)) {
+            return earlier;
+        }
+        Path fromTop = copy.relativize(earlier);
+        return git.top().resolve(changes.laterNames().getOrDefault(fromTop, fromTop));
+    }
+
+    /** The place that an earlier file had in the repository. */
+    public Path former(Path earlier) {
+        return earlier.startsWith(copy) ? git.top().resolve(copy.relativize(earlier)) : earlier;
+    }
+
+    /** A text without the name of the temporary folder. */
+    public String shown(String text) {
+        return text.replace(copy + "/", "");
+    }
+
+    public Tracking tracking(Path file) {
+        Path fromTop = file.startsWith(git.top()) ? git.top().relativize(file) : file;
+        if (changes.tracked().contains(fromTop)) {
+            return Tracking.TRACKED;
+        } else if (isBelow(changes.tracked(), fromTop)) {
+            return isBelow(changes.changed(), fromTop) ? Tracking.IN_CHANGED_SUBMODULE : Tracking.IN_SAME_SUBMODULE;
+        }
+        return Tracking.UNTRACKED;
+    }
+
+    private static boolean isBelow(Set<Path> paths, Path file) {
+        return Stream.iterate(file.getParent(), Objects::nonNull, Path::getParent)
+                .anyMatch(paths::contains);
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.manifest.NameFormat;
 import redisha.yaml.Placeholder;
@@ -44,15 +45,25 @@ public final class Git {
 
     /** A clause, if the repository around a file has remotes, and none of this name. A fork or a mirror keeps the name. */
     public static Optional<String> whyAnother(Path file, String address) {
-        String config =
-                top(file).map(top -> WorkTree.text(top.resolve(".git/config"))).orElse("");
-        List<String> names =
-                REMOTE.matcher(config).results().map(url -> name(url.group(1))).toList();
+        List<String> names = top(file).stream().flatMap(Git::namesOfRemotes).toList();
         return names.isEmpty() || names.contains(name(address)) || Placeholder.isIn(address)
                 ? Optional.empty()
                 : Optional.of("its source is the repository " + NameFormat.quoted(name(address))
                         + ", and the Git remote here is " + NameFormat.quoted(names.get(0))
                         + " (in a fork, add the source with 'git remote add upstream URL')");
+    }
+
+    /** A configuration with the same remotes, without their addresses, which may have a password. */
+    static String remotes(Path top) {
+        return namesOfRemotes(top)
+                .map(name -> "[remote \"other\"]\nurl = " + name + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private static Stream<String> namesOfRemotes(Path top) {
+        return REMOTE.matcher(WorkTree.text(top.resolve(".git/config")))
+                .results()
+                .map(url -> name(url.group(1)));
     }
 
     private static String name(String address) {

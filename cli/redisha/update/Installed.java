@@ -28,7 +28,7 @@ public record Installed(String source, Manifests manifests) {
     }
 
     /** The members of the same release, whatever their name. */
-    Optional<Manifest> anyMembers(Wanted wanted) {
+    public Optional<Manifest> anyMembers(Wanted wanted) {
         return members(wanted).or(() -> manifests
                 .ofKind("StatefulSet")
                 .filter(set ->
@@ -66,13 +66,14 @@ public record Installed(String source, Manifests manifests) {
      * Runs a template that reads the installed members. A wrong type is refused only if the template cannot do without that
      * value, since the update may be the one that corrects it.
      */
-    List<List<?>> rows(String template, Map<String, Object> model, Wanted wanted) {
+    List<List<?>> rows(String template, Map<String, Object> model, Manifest after, int minor) {
         try {
             return Templates.rows(template, model);
         } catch (IllegalStateException failure) {
-            Position where = members(wanted)
-                    .flatMap(set -> Validation.wrongType(
-                            set, wanted.target().kubeVersion().minor()))
+            Position where = manifests
+                    .find("StatefulSet", after.namespace(), after.name())
+                    .flatMap(set -> Validation.wrongType(set, minor))
+                    .or(() -> Validation.wrongType(after, minor))
                     .orElseThrow(() -> failure);
             throw new UserError(
                     where,
@@ -82,57 +83,84 @@ public record Installed(String source, Manifests manifests) {
     }
 
     Change change(Wanted wanted) {
-        if (members(wanted).isEmpty()) {
-            String replaced = anyMembers(wanted).map(Manifest::name).orElse("");
+        return change(wanted.members(), wanted.manifests(), Optional.of(wanted));
+    }
+
+    /** @param wanted empty for manifests without their values */
+    Change change(Manifest after, Manifests objects, Optional<Wanted> wanted) {
+        Optional<Manifest> installed = manifests.find("StatefulSet", after.namespace(), after.name());
+        String full = after.at("spec", "serviceName").textOrEmpty();
+        Change.Next next = new Change.Next(
+                after.name(),
+                installed.isPresent() ? (Map<?, ?>) after.tree().plain() : Map.of(),
+                service(objects, after.namespace(), full + "-haproxy"),
+                wanted.filter(each -> each.values().merged().flag("redis.forceUpdate"))
+                        .isPresent(),
+                wanted.filter(each -> each.ignores(Update.DATA_LEFT_BEHIND)).isPresent(),
+                wanted.filter(each -> each.release().hasHaproxy()
+                                && each.release().haproxy().hasCustomConfig())
+                        .isPresent());
+        if (installed.isEmpty()) {
+            String replaced =
+                    wanted.flatMap(this::anyMembers).map(Manifest::name).orElse("");
             return new Change(
                     false, replaced, Map.of(), Map.of(), List.of(), Map.of(), false, false, List.of(), List.of(),
-                    Map.of(), Map.of(), List.of(), false);
+                    Map.of(), Map.of(), List.of(), next, false);
         }
-        Manifest before = members(wanted).orElseThrow();
-        Manifest after = wanted.members();
+        Manifest before = installed.get();
         return new Change(
                 false,
                 "",
                 (Map<?, ?>) before.tree().plain(),
-                wanted.filesIn(manifests),
+                files(manifests, after),
                 variablesOfServers(before),
                 KeptFields.changed(before, after),
                 !Selector.of(before.at("spec", "selector")).equals(Selector.of(after.at("spec", "selector")))
-                        || !before.at("spec", "serviceName")
-                                .text()
-                                .equals(after.at("spec", "serviceName").text()),
+                        || !before.at("spec", "serviceName").textOrEmpty().equals(full),
                 !PodTemplate.of(before).equals(PodTemplate.of(after)),
-                wanted.release().indexes().stream()
+                wanted.stream()
+                        .flatMap(each -> each.release().indexes().stream())
                         .map(index -> pod(before, index))
                         .toList(),
-                Stream.of(
-                                wanted.release().names().full(),
-                                wanted.release().names().haproxy())
-                        .map(name -> name + "-network-policy")
-                        .filter(name -> wanted.manifests()
-                                        .find("NetworkPolicy", before.namespace(), name)
+                Stream.of(full + "-network-policy", full + "-haproxy-network-policy")
+                        .filter(name -> objects.find("NetworkPolicy", before.namespace(), name)
                                         .isPresent()
                                 && manifests
                                         .find("NetworkPolicy", before.namespace(), name)
                                         .isEmpty())
                         .toList(),
-                service(wanted, wanted.release().names().haproxy()),
-                announceService(wanted),
+                service(manifests, after.namespace(), full + "-haproxy"),
+                service(manifests, after.namespace(), full + "-announce-0"),
                 Stream.of("auth", "redis.config.maxmemory-policy")
-                        .filter(key -> wanted.values().place(key).isPresent()
-                                && !wanted.values().merged().isLeftEmpty(key))
+                        .filter(key -> wanted.filter(
+                                        each -> each.values().place(key).isPresent()
+                                                && !each.values().merged().isLeftEmpty(key))
+                                .isPresent())
                         .toList(),
+                next,
                 false);
+    }
+
+    /** The configuration files that belong to a StatefulSet, by their names. */
+    static Map<String, String> files(Manifests objects, Manifest set) {
+        return objects.find(
+                        "ConfigMap",
+                        set.namespace(),
+                        set.at("spec", "serviceName").textOrEmpty() + "-configmap")
+                .map(map -> map.at("data").texts())
+                .orElse(Map.of());
     }
 
     /** The spec of the first one, or an empty map. */
     Map<?, ?> announceService(Wanted wanted) {
-        return service(wanted, wanted.release().names().announce().getFirst());
+        return service(
+                manifests,
+                wanted.target().namespace(),
+                wanted.release().names().announce().getFirst());
     }
 
-    private Map<?, ?> service(Wanted wanted, String name) {
-        return manifests
-                .find("Service", wanted.target().namespace(), name)
+    private static Map<?, ?> service(Manifests objects, String namespace, String name) {
+        return objects.find("Service", namespace, name)
                 .<Map<?, ?>>map(service -> service.at("spec").plain() instanceof Map<?, ?> spec ? spec : null)
                 .orElse(Map.of());
     }

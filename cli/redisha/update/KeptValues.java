@@ -83,7 +83,11 @@ public record KeptValues(Installed installed, Function<GivenValues, Wanted> rend
                 found,
                 "keepStage",
                 stage);
-        for (List<?> kept : installed.rows("update/keep", model, wanted)) {
+        for (List<?> kept : installed.rows(
+                "update/keep",
+                model,
+                wanted.members(),
+                wanted.target().kubeVersion().minor())) {
             if (given.place((String) kept.get(0)).isEmpty()) {
                 notes.accept((String) kept.get(2));
                 return Optional.of(given.with(

@@ -12,6 +12,7 @@ import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
 import redisha.manifest.Reference;
 import redisha.manifest.Workload;
+import redisha.repository.WorkTree;
 import redisha.validate.input.Repository;
 import redisha.validate.rule.api.ReferenceRules;
 import redisha.yaml.Placeholder;
@@ -107,13 +108,18 @@ public record ReleaseReferences(
                 .toList();
     }
 
-    /** The names that are one letter off an object of the repository, and what its objects lack. */
-    public static List<Finding> check(List<ReleaseReferences> releases, Repository repository) {
+    /** The names that are one letter off an object of the repository, what its objects lack, and the Secrets that it lacks. */
+    public static List<Finding> check(
+            List<ReleaseReferences> releases, List<NeededSecrets.Need> needs, Repository repository, WorkTree tree) {
         Targets targets = new Targets(repository);
-        return Stream.concat(
-                        MisspeltNames.in(repository, releases.stream().flatMap(each -> each.references.stream()))
-                                .stream(),
-                        releases.stream().flatMap(each -> each.compare(targets)))
+        List<Finding> misspelt =
+                MisspeltNames.in(repository, releases.stream().flatMap(each -> each.references.stream()));
+        Stream<Finding> ofSecrets = needs.stream()
+                .filter(need ->
+                        misspelt.stream().noneMatch(finding -> finding.where().equals(need.where())))
+                .flatMap(new NeededSecrets(repository, tree, targets)::check);
+        return Stream.of(misspelt.stream(), releases.stream().flatMap(each -> each.compare(targets)), ofSecrets)
+                .flatMap(findings -> findings)
                 .map(finding -> finding.about(""))
                 .distinct()
                 .toList();

@@ -50,7 +50,7 @@ final class Targets {
                 .forEach(changed::add);
     }
 
-    private static String nameOf(Manifest object) {
+    static String nameOf(Manifest object) {
         return switch (object.kind()) {
             case EXTERNAL -> object.at("spec", "target", "name").textOr(object.name());
             case CERTIFICATE -> object.at("spec", "secretName").textOrEmpty();
@@ -64,6 +64,15 @@ final class Targets {
                 .toList();
     }
 
+    /** All that may become a Secret of this name, in any namespace. */
+    List<Manifest> secrets(String name) {
+        return find(name, "Secret", SEALED, EXTERNAL, CERTIFICATE);
+    }
+
+    boolean mayBeChanged(String name) {
+        return changed.contains(name);
+    }
+
     boolean hasPlainSecret(String name) {
         return !find(name, "Secret").isEmpty();
     }
@@ -71,9 +80,7 @@ final class Targets {
     /** All that may become this object in the namespace; none if something else may change it. */
     private List<Manifest> sources(Reference reference, String namespace) {
         String name = reference.name().textOrEmpty();
-        List<Manifest> sources = reference.kind().equals("Secret")
-                ? find(name, "Secret", SEALED, EXTERNAL, CERTIFICATE)
-                : find(name, reference.kind());
+        List<Manifest> sources = reference.kind().equals("Secret") ? secrets(name) : find(name, reference.kind());
         return sources.stream()
                 .filter(object -> !changed.contains(name) && Manifests.sameNamespace(object.namespace(), namespace))
                 .toList();

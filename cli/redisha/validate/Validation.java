@@ -63,14 +63,29 @@ public final class Validation {
     /** The ids that a suppression may name. */
     private static final List<String> IGNORABLE = Stream.concat(
                     RULE_IDS.stream(),
-                    Stream.of("no-object", "template", "unreadable", "values", "patch", "hidden", "release")
+                    Stream.of(
+                                    "no-object",
+                                    "template",
+                                    "unreadable",
+                                    "values",
+                                    "patch",
+                                    "hidden",
+                                    "release",
+                                    "missing-secret",
+                                    "changing-secret")
                             .map(name -> "input/" + name))
             .toList();
+
+    /** The layer of the findings that only a comparison with an earlier state has. */
+    public static final String UPDATE = "update/";
 
     private static final Set<String> UPDATE_RULES = Stream.concat(
                     ApiRules.OF_UPDATES.stream(), HaRules.OF_UPDATES.stream())
             .map(Rule::id)
             .collect(Collectors.toSet());
+
+    private static final List<String> KNOWN =
+            Stream.concat(IGNORABLE.stream(), RuleText.idsOf(UPDATE).stream()).toList();
 
     private static final String NO_SCHEMA = "schema/no-schema";
 
@@ -84,7 +99,8 @@ public final class Validation {
 
     /** @throws UserError when the request names an unknown rule, or a file that cannot be used */
     public Validation(ValidationRequest request) {
-        request.checkRules(RULE_IDS);
+        request.checkRules(Stream.concat(RULE_IDS.stream(), RuleText.idsOf(UPDATE).stream())
+                .toList());
         this.request = request;
         this.schemas = new SchemaSearch(request.minor(), request.schemaLocations(), request.strict());
         this.ignored = IgnoreFile.find(request.ignoreFile());
@@ -143,6 +159,32 @@ public final class Validation {
     /** Whether the wanted objects can read the data of the installed ones. */
     public static List<Finding> ofUpdate(Manifests wanted, Manifests installed, int minor) {
         return Findings.of(new Input(wanted, Optional.of(installed), minor), HaRules.OF_UPDATES);
+    }
+
+    /** What the rules about changes find, also if the user has left them out. Needs the objects of {@link #after}. */
+    public List<Finding> ofChange(Manifests wanted) {
+        return Findings.of(
+                new Input(wanted, request.installed(), request.minor()), included(RULES, UPDATE_RULES::contains));
+    }
+
+    /** The report with the findings of comparisons, without those that the options, the objects or the ignore file leave out. */
+    public ValidationReport withComparisons(ValidationReport report, List<Finding> compared, List<Manifest> objects) {
+        Suppressions.Result result = Suppressions.of(objects, ignored)
+                .apply(
+                        compared.stream()
+                                .filter(finding -> request.includes(finding.rule()))
+                                .sorted()
+                                .toList(),
+                        KNOWN,
+                        _ -> false);
+        return report.with(Stream.concat(report.findings().stream(), result.findings().stream())
+                        .toList())
+                .withReleases(report.releases(), result.suppressed());
+    }
+
+    /** The suppression of such a rule is not unused, since it is needed only while there is a change. */
+    private static boolean isAboutChange(String rule) {
+        return rule.startsWith(UPDATE) || UPDATE_RULES.contains(rule);
     }
 
     /** The place of the first value in an object that has another type than Kubernetes takes there. */
@@ -238,7 +280,7 @@ public final class Validation {
                 .toList();
         // What the user ignores is matched first, so that the entry for a doubtful finding does not turn out unused.
         Suppressions.Result result = Suppressions.of(manifests, ignored)
-                .apply(included, IGNORABLE, rule -> request.includes(rule) && canFind(rule));
+                .apply(included, KNOWN, rule -> request.includes(rule) && canFind(rule) && !isAboutChange(rule));
         Map<String, Integer> withoutSchema = new TreeMap<>();
         all.stream()
                 .filter(finding -> finding.rule().equals(NO_SCHEMA))

@@ -43,6 +43,12 @@ public record ValidationReport(
     /** The id of the warning that a release is not checked. */
     public static final String RELEASE = "input/release";
 
+    /** The id of the note that a release was compared, and survives the change. */
+    public static final String SAFE = "update/safe";
+
+    /** The id of the error that a comparison was not made. */
+    public static final String NOT_COMPARED = "update/not-compared";
+
     /** The summary is one line, so it names no more kinds than these. */
     private static final int MOST_KINDS = 8;
 

@@ -59,10 +59,13 @@ public record ValidationRequest(
         return new ValidationRequest(minor, skipped, only, ignoreFile, schemaLocations, strict, Optional.of(earlier));
     }
 
-    /** Findings about reading the input are always included: what could not be read was not checked. */
+    /** {@code --only} leaves the findings about the input and about a comparison that was not made: those are not checked. */
     boolean includes(String rule) {
         return !names(skipped, rule)
-                && (only.isEmpty() || names(only, rule) || layer(rule).equals("input"));
+                && (only.isEmpty()
+                        || names(only, rule)
+                        || layer(rule).equals("input")
+                        || rule.equals(ValidationReport.NOT_COMPARED));
     }
 
     /** Whether the user has named this very rule, and not only its layer. */

@@ -47,7 +47,13 @@ public record SetExpression(SetOption option, Tree.Mapping whole, List<Assignmen
     public static SetExpression of(SetOption option, String key, Position ofKey, String value, Position ofValue) {
         boolean isList = value.matches("\\{(?!\\{).*}");
         String escaped = isList ? value : value.replaceAll("(?<!\\\\),|^\\{", "\\\\$0");
-        List<Assignment> placed = parse(option, key + "=" + escaped, path -> true, name -> name).assignments().stream()
+        return unescaped(option, key, ofKey, escaped, ofValue);
+    }
+
+    /** The same where the tool leaves the value as it is. */
+    public static SetExpression unescaped(
+            SetOption option, String key, Position ofKey, String value, Position ofValue) {
+        List<Assignment> placed = parse(option, key + "=" + value, path -> true, name -> name).assignments().stream()
                 .map(each -> new Assignment(each.path(), placed(each.value(), ofValue), ofKey))
                 .toList();
         return new SetExpression(option, null, placed);

@@ -406,7 +406,7 @@ a key that nothing of the parent reads, and a monitor that only kustomize leaves
       persistentVolume: {size: 10Gi} # <- warning values/section
     kustomization.yaml: |
       helmCharts:
-        - name: redis-ha
+        - name: redis-ha # <- warning input/missing-secret
           valuesInline:
             exporter: {enabled: true, serviceMonitor: {enabled: true}} # <- warning values/meaning
 
@@ -480,7 +480,7 @@ each element of a list generator is a release:
           metadata: {name: "cache-{{.env}}"}
           spec:
             source:
-              path: "charts/{{ .app.chart }}"
+              path: "charts/{{ .app.chart }}" # <- warning input/missing-secret
               helm: {valueFiles: ["/envs/{{.env}}/redis.yaml"]}
 
 patterns are expanded, optional files may be absent, and a condition switches a release off:
@@ -528,7 +528,7 @@ parameters are typed as for --set, and a password may stay in the cluster:
       metadata: {name: cache}
       spec:
         source:
-          path: charts/redis-ha
+          path: charts/redis-ha # <- warning input/missing-secret
           helm:
             valuesObject: {tolerations: [{key: a, operator: Exists}]}
             parameters:
@@ -629,7 +629,7 @@ no tool needs a password in the values:
       metadata: {name: argo}
       spec:
         source:
-          chart: redis-ha
+          chart: redis-ha # <- warning input/missing-secret
           helm:
             valuesObject:
               profile: single
@@ -839,7 +839,7 @@ a prefix or suffix of kustomize renames the Services:
   files:
     kustomization.yaml: |
       namePrefix: prod- # <- warning kustomize/bad-entry
-      helmCharts: [{name: redis-ha}]
+      helmCharts: [{name: redis-ha}] # <- warning input/missing-secret
     overlay/kustomization.yaml: |
       nameSuffix: -eu # <- warning kustomize/bad-entry
       resources: [..]
@@ -849,7 +849,7 @@ a values file beside the kustomization that nothing uses:
   files:
     kustomization.yaml: |
       # values-large.yaml is for the sale.
-      helmCharts: [{name: redis-ha, valuesFile: values.yaml}]
+      helmCharts: [{name: redis-ha, valuesFile: values.yaml}] # <- warning input/missing-secret
     values.yaml: "replicas: 3"
     values-large.yaml: "replicas: 5"
     values-test.yaml: "replicas: 5"
@@ -886,7 +886,7 @@ the Secrets that values name are compared with those of the repository:
         - name: other-namespace
           namespace: test
           chart: ./charts/redis-ha
-          values: [{auth: true, existingSecret: of-prod, sentinel: {auth: true, existingSecret: of-prod}}]
+          values: [{auth: true, existingSecret: of-prod, sentinel: {auth: true, existingSecret: of-prod}}] # <- warning input/missing-secret
     secrets.yaml: |
       apiVersion: bitnami.com/v1alpha1
       kind: SealedSecret
@@ -1006,7 +1006,7 @@ Argo CD reads the files of another source only from the top of that repository:
         sources:
           - {repoURL: "https://example.org/team/shop", ref: here}
           - {repoURL: "https://example.org/team/another.git", ref: there}
-          - {chart: redisha/redis-ha, helm: {valueFiles: [$here/redis.yaml]}}
+          - {chart: redisha/redis-ha, helm: {valueFiles: [$here/redis.yaml]}} # <- warning input/missing-secret
           - {chart: redisha/redis-ha, helm: {ignoreMissingValueFiles: true, valueFiles: [$here/beside.yaml]}} # <- warning input/release
           - {chart: redisha/redis-ha, helm: {valueFiles: [$there/values.yaml]}} # <- warning input/release
           - {chart: redisha/redis-ha, helm: {valueFiles: [$none/redis.yaml]}} # <- warning input/release
@@ -1024,7 +1024,7 @@ a parameter is filled in only in the syntax that goTemplate chooses:
         template:
           spec:
             sources:
-              - {path: charts/redis-ha, helm: {valueFiles: ["/{{env}}.yaml"]}}
+              - {path: charts/redis-ha, helm: {valueFiles: ["/{{env}}.yaml"]}} # <- warning input/missing-secret
               - {path: charts/redis-ha, helm: {valueFiles: ["/{{.env}}.yaml"]}} # <- warning input/release
       ---
       apiVersion: argoproj.io/v1alpha1
@@ -1044,7 +1044,7 @@ what installs nothing is no release:
 an Application in JSON, and Fleet with and without a parent chart:
   releases: 3
   files:
-    app.json: '{"apiVersion": "argoproj.io/v1alpha1", "kind": "Application", "metadata": {"name": "a"}, "spec": {"source": {"path": "charts/redis-ha"}}}'
+    app.json: '{"apiVersion": "argoproj.io/v1alpha1", "kind": "Application", "metadata": {"name": "a"}, "spec": {"source": {"path": "charts/redis-ha"}}} # <- warning input/missing-secret'
     fleet.yaml: "helm: {chart: redisha/redis-ha, values: {auth: true, sentinel: {auth: false}}}"
     shop/Chart.yaml: *shop
     shop/fleet.yaml: "helm: {chart: ., values: {redis-ha: {auth: true, sentinel: {auth: false}}}}"
@@ -1065,9 +1065,9 @@ a release that its kustomization does not list:
     apps/kustomization.yaml: "resources: [web.yaml]"
     apps/web.yaml: "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: web}, spec: {source: {chart: web}}}"
     apps/cache.yaml: |
-      {apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: a}, spec: {source: {path: charts/redis-ha}}} # <- warning kustomize/not-listed
+      {apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: a}, spec: {source: {path: charts/redis-ha}}} # <- warning kustomize/not-listed # <- warning input/missing-secret
     queue/kustomization.yaml: "resources: []"
-    queue/app.yaml: "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: b}, spec: {source: {path: charts/redis-ha}}}"
+    queue/app.yaml: "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: b}, spec: {source: {path: charts/redis-ha}}} # <- warning input/missing-secret"
 a wrong value of a parent chart stays an error beside files that cannot be read whole:
   not checked: 3
   files:

@@ -160,6 +160,10 @@
       "isGuess" false) }}
 {{- end }}
 
+{{- define "redis-ha-2.1.0.checks-lib.isExposed.in.checks-change" }}
+  {{- not (empty (or (regexMatch (printf "^(?:LoadBalancer|NodePort)$") (list .service.type | join "")) .service.externalIPs)) }}
+{{- end }}
+
 {{- define "redis-ha-2.1.0.checks-lib.rankOf" }}
   {{- ternary (add (mul (include "redis-ha-2.1.0.versionNumber"
       (regexReplaceAll "^(\\d+\\.\\d+).*$" (printf "%v.99" (regexReplaceAll "^v?(\\d+(\\.\\d+)*).*$" .tag "$1")) "$1" | default "") | atoi)

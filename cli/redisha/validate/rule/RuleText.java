@@ -103,6 +103,13 @@ public record RuleText(
         return RuleEntries.BY_ID.keySet().stream().map(RuleText::of).toList();
     }
 
+    /** @param layer with its slash */
+    public static List<String> idsOf(String layer) {
+        return RuleEntries.BY_ID.keySet().stream()
+                .filter(id -> id.startsWith(layer))
+                .toList();
+    }
+
     /** What the findings of a rule mean, or other findings with an id. */
     public static RuleText of(String id) {
         return READ.computeIfAbsent(id, RuleText::read);

@@ -102,6 +102,20 @@ input/kustomized:
   why: What a kustomization sets or patches is known only after it is built.
   remedy: 'To check the result: kustomize build FOLDER | redisha validate -.'
 
+input/missing-secret:
+  severity: warning
+  promise: The repository makes each Secret that the pods of a declared release need, in their namespace.
+  why: >-
+    The pods wait for it, and Argo CD and kustomize cannot generate a password. A Secret that the values name and that the repository
+    does not have at all gets a note, since it may have been made by hand.
+  remedy: Make the Secret in the namespace of the release, and name it in passwordSecret.
+
+input/changing-secret:
+  severity: warning
+  promise: The password of a declared release changes only when somebody changes it.
+  why: The members follow each new password, and refuse the old one when authOverlapSeconds have passed.
+  remedy: Have the password generated only once.
+
 input/no-object:
   promise: Every document is a Kubernetes object.
   why: Anything else is not applied.
@@ -186,6 +200,60 @@ kustomize/not-listed:
   promise: A kustomization lists the files of its folder whose objects its resources refer to, and the patches and values files for releases of the chart.
   why: kustomize leaves out a file that nothing lists.
   remedy: Add the file to the resources, the patches or the values files.
+
+update/safe:
+  severity: info
+  promise: The report names each release that is new, or that was compared and survives the change.
+  why: A step that has compared nothing must not look like one that has. This note never fails the step.
+  remedy: Nothing needs to be done.
+
+update/not-compared:
+  promise: With --base or --from, each release that exists is compared with its earlier state.
+  why: A change that nobody has compared may be one that the release does not survive.
+  remedy: Supply what the finding names as missing.
+
+update/release-gone:
+  promise: A change removes and renames no release.
+  why: A tool that prunes deletes the old release. One with another name, or in another namespace, starts without its data.
+  remedy: Keep the name and the namespace, or move the data with 'redisha move' first.
+
+update/refused:
+  promise: A change is one that 'helm upgrade' would apply.
+  why: Argo CD and kubectl apply what Helm refuses, such as another fullnameOverride, which starts an empty release.
+  remedy: Do what the finding says.
+
+update/login-lost:
+  promise: A change keeps the passwords of a release, unless the values turn them off.
+  why: New members do not start without a login that their volume had, so the rollout stalls.
+  remedy: Give the values of the release again.
+
+update/clients-cut-off:
+  promise: Clients can connect after a change as they did before.
+  why: They fail as soon as their port is gone, or speaks another protocol.
+  remedy: Change the clients with the release, and accept the finding.
+
+update/clients-at-risk:
+  severity: warning
+  promise: A change demands nothing new of clients.
+  why: A new password or network policy keeps out each client that is not ready for it.
+  remedy: Check that all clients are ready, and accept the finding.
+
+update/data-left-behind:
+  promise: Redis finds its files after a change.
+  why: A member that has no master to copy from starts empty if its folder or the names of its files have changed.
+  remedy: Keep the old names, or move the files while the release is stopped.
+
+update/less-memory:
+  severity: warning
+  promise: A change leaves Redis more than half of its memory.
+  why: If the data does not fit, Redis evicts keys or refuses writes, or it is killed while it loads them.
+  remedy: Compare the new size with used_memory in INFO.
+
+update/caution:
+  severity: warning
+  promise: An update needs no step by hand.
+  why: Some changes work only in a certain order, or only if pods are replaced by hand.
+  remedy: Do what the finding says.
 
 ignore/no-reason:
   promise: A suppression gives a reason.

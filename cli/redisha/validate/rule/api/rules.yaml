@@ -581,7 +581,7 @@ replicas-fought-over:
   why: >-
     Each time the manifest is applied it resets the number, and pods that are needed are stopped (Kubernetes
     documentation, Horizontal Pod Autoscaling, Migrating to horizontal autoscaling).
-  remedy: Remove replicas from the workload.
+  remedy: Remove replicas from the workload. For the proxies of redisha, put the autoscaler into extraObjects, which does that.
   facts: [DEP-04]
 
 utilization-without-request:

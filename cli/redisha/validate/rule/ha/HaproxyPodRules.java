@@ -52,7 +52,7 @@ final class HaproxyPodRules {
         boolean redundant = proxy.release().map(Release::members).orElse(3) > 1;
         boolean scaled = findings.input()
                 .manifests()
-                .ofKind("HorizontalPodAutoscaler")
+                .ofKind("HorizontalPodAutoscaler", "ScaledObject")
                 .filter(scaler -> Manifests.sameNamespace(scaler.namespace(), deployment.namespace()))
                 .anyMatch(scaler -> scaler.at("spec", "scaleTargetRef", "name")
                         .textOrEmpty()

@@ -19,6 +19,8 @@ import redisha.validate.rule.Rule;
 final class LinkChangeRules {
     static final List<Rule> RULES = List.of(new Rule("ha/change-splits-members", LinkChangeRules::changeSplitsMembers));
 
+    private static final String WITH_TLS = " with TLS";
+
     private LinkChangeRules() {}
 
     private static void changeSplitsMembers(Input input, Findings findings) {
@@ -46,7 +48,7 @@ final class LinkChangeRules {
                 .forEach(server -> installed.spec().containers().stream()
                         .filter(old -> old.name().equals(server.container().name()))
                         .forEach(old -> {
-                            change("the port of " + old.name(), port(old), port(server.container()), changes);
+                            comparePorts(old, server.container(), changes);
                             comparePasswords(server, installed, old, changes, findings);
                         }));
         Releases.in(before).releases().stream()
@@ -97,12 +99,24 @@ final class LinkChangeRules {
         }
     }
 
+    private static void comparePorts(Container old, Container wanted, Set<String> changes) {
+        String from = port(old);
+        String to = port(wanted);
+        if (to.equals(from + WITH_TLS)) {
+            change(old.name(), "clear text", "TLS", changes);
+        } else if (from.equals(to + WITH_TLS)) {
+            change(old.name(), "TLS", "clear text", changes);
+        } else {
+            change("the port of " + old.name(), from, to, changes);
+        }
+    }
+
     /** Members use the port without TLS while there is one. */
     private static String port(Container container) {
         return Stream.concat(
                         container.ports().stream().filter(port -> !port.name().endsWith("-tls")),
                         container.ports().stream())
-                .map(port -> port.number().orElse(0) + (port.name().endsWith("-tls") ? " with TLS" : ""))
+                .map(port -> port.number().orElse(0) + (port.name().endsWith("-tls") ? WITH_TLS : ""))
                 .findFirst()
                 .orElse("");
     }

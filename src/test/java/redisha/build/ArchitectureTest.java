@@ -50,9 +50,10 @@ class ArchitectureTest {
             move     | finding redis yaml manifest values model cluster capacity live | redis.clients.jedis io.fabric8.kubernetes.api.model
             backup   | finding redis manifest cluster live | redis.clients.jedis io.fabric8.kubernetes.api.model
             update   | finding yaml manifest values model render check validate live move | -
-            gitops   | finding yaml manifest repository values check validate | org.apache.commons.compress
+            gitops   | finding yaml manifest repository values model check validate | org.apache.commons.compress
+            compare  | finding yaml manifest repository values model validate update | -
             report   | finding redis validate capacity drill live status | tools.jackson.core javax.xml.stream
-            command  | finding redis yaml manifest repository values model render check chart convert validate capacity cluster drill live status move backup update gitops report | picocli
+            command  | finding redis yaml manifest repository values model render check chart convert validate capacity cluster drill live status move backup update gitops compare report | picocli
             """;
 
     /**
@@ -62,7 +63,7 @@ class ArchitectureTest {
     private static final String CALLS =
             """
             redisha.command.Main redisha.cluster.Kubeconfig | java.lang.System.* | UsesSystem
-            redisha.drill.stage.Processes redisha.cluster.CredentialPlugin redisha.repository.BaseCommit redisha.command.Main | java.lang.ProcessBuilder.* java.lang.Runtime.* | StartsProcess
+            redisha.drill.stage.Processes redisha.cluster.CredentialPlugin redisha.repository.GitProgram redisha.command.Main | java.lang.ProcessBuilder.* java.lang.Runtime.* | StartsProcess
             redisha.*.Await               | java.lang.Thread.sleep java.util.concurrent.TimeUnit.sleep java.util.concurrent.locks.LockSupport.park* | Sleeps
             redisha.command.Main          | java.time.*.now java.time.Clock.system* java.time.Clock.tick* java.util.Date.<init> | ReadsClock
             redisha.drill.Jitter redisha.capacity.InstallCheck | java.util.*Random.* java.security.SecureRandom.* java.util.UUID.* java.lang.Math.random | UsesRandomNumbers

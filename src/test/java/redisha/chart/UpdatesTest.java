@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
 @Tag("gate")
 class UpdatesTest extends Upgrades {
     private static final String RULES =
-            "--only api/stateful-set-field-changed --only ha/image-cannot-read-data --only ha/change-splits-members";
+            "--only api/stateful-set-field-changed --only ha/image-cannot-read-data --only ha/change-splits-members --only update";
 
     /** Whether Helm refuses, and the exit codes of render and validate. */
     private enum Verdict {
@@ -34,15 +34,17 @@ class UpdatesTest extends Upgrades {
         ADVISED(false, 0, 0),
         /** They give no command, since it could cost data. */
         WARNED(false, 0, 0),
-        REFUSED(true, 2, 2),
-        /** A rule of validate finds it, and a finding has the exit code 1. */
+        /** The same warnings, and validate fails, since clients are sure to be cut off. */
+        CUT(false, 0, 1),
+        REFUSED(true, 2, 1),
+        /** A rule about objects finds it, so validate has its own words. */
         FIELD(true, 2, 1),
         /** Helm and render keep the installed value. What validate judges is the rendering without --from. */
         KEPT(false, 0, 1),
-        /** The same for the ids of the Sentinels, which no rule finds. */
-        IDS(false, 0, 2),
-        /** Nothing is replaced, but render was asked to keep the fields of a release that is not there. */
-        NEW(false, 2, 0),
+        /** The same for the ids of the Sentinels. */
+        IDS(false, 0, 1),
+        /** Nothing is replaced, but the release that --from should give is not there. */
+        NEW(false, 2, 1),
         /** Old and new members cannot work together. Render warns before anything is applied, which Helm can do only by stopping. */
         SPLIT(true, 0, 1),
         /** The same where the update may be a repair, or may work: Helm says it in its notes. */
@@ -85,12 +87,12 @@ class UpdatesTest extends Upgrades {
         if (helm != null) {
             assertThat(helm).hasMessageContaining(message);
         }
-        if (validate.exitCode != 1) {
+        if (validate.exitCode == 0 || verdict.matches("refused|cut|new")) {
             assertThat(validate.errors).contains(message);
         }
         if (verdict.matches("advised|noted")) {
             assertThat(chart.notes(given)).contains(message);
-        } else if (verdict.equals("warned")) {
+        } else if (verdict.matches("warned|cut")) {
             assertThat(List.of(chart.notes(given).split("ATTENTION", 2)[1], render.errors, validate.errors))
                     .allSatisfy(text -> assertThat(text).contains(message).doesNotContain("kubectl delete"));
         } else if (!cluster.contains("-") || name.equals("nothing to replace")) {
@@ -100,7 +102,7 @@ class UpdatesTest extends Upgrades {
             assertThat(chart.notes(given)).doesNotContain("ATTENTION");
             assertThat(render.errors).doesNotContain("redisha: warning");
         }
-        if (verdict.equals("passes") && name.equals("a login")) {
+        if (verdict.matches("passes|cut") && name.equals("a login")) {
             Map<String, Object> byHelm = chart.template("cache", given);
             byHelm.remove("Notes/all");
             Installation.assertSame(byHelm, given.render("cache", "prod"));

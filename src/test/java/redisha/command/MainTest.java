@@ -73,7 +73,8 @@ class MainTest {
     void every_id_is_a_layer_and_words_with_dashes() {
         assertThat(RuleText.all())
                 .extracting(RuleText::id)
-                .allMatch(id -> id.matches("(schema|api|ha|input|kustomize|ignore|values)/[a-z0-9]+(-[a-z0-9]+)*"));
+                .allMatch(id ->
+                        id.matches("(schema|api|ha|input|kustomize|update|ignore|values)/[a-z0-9]+(-[a-z0-9]+)*"));
     }
 
     @Test

@@ -417,7 +417,7 @@ class MoveTest {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         assertThat(Main.run(
                         InputStream.nullInputStream(),
-                        new PrintStream(OutputStream.nullOutputStream()),
+                        new PrintStream(arguments[0].equals("validate") ? err : OutputStream.nullOutputStream()),
                         new PrintStream(err),
                         arguments))
                 .as(err::toString)
