@@ -11,7 +11,7 @@ inputs:
     description: Values files to render and check instead of manifests, one per line. Later files replace values of earlier ones, unless they declare another release.
     default: ''
   base:
-    description: The branch with which each release is compared, to find changes that a running release does not survive. By default, that into which a pull request is merged; none turns it off.
+    description: The branch with which each release is compared, to find changes that a running release does not survive. By default, that into which a pull request is merged, and after a push to the default branch the commit before it; none turns it off.
     default: ''
   kube-version:
     description: Kubernetes version of the cluster, such as 1.37. Without it, the newest that redisha knows.
@@ -42,6 +42,7 @@ runs:
         PATHS: ${{ inputs.paths }}
         VALUES: ${{ inputs.values }}
         BASE: ${{ inputs.base }}
+        BEFORE: ${{ github.event_name == 'push' && github.ref_name == (inputs.base || github.event.repository.default_branch) && !github.event.created && github.event.before || '' }}
         KUBE_VERSION: ${{ inputs.kube-version }}
         FAIL_ON: ${{ inputs.fail-on }}
         SKIP: ${{ inputs.skip }}
@@ -56,11 +57,15 @@ runs:
         [ -z "$SARIF" ] || arguments+=(-o "sarif=$SARIF")
         [ -z "$JUNIT" ] || arguments+=(-o "junit=$JUNIT")
         branch=${BASE:-${GITHUB_BASE_REF:-none}}
+        [ "$BASE" = none ] || [ -z "$BEFORE" ] || branch=$GITHUB_REF_NAME
         if [ "$branch" != none ]; then
-          # By default, a checkout has only one commit. If the branch cannot be fetched, redisha says that it had no base.
-          git rev-parse --quiet --verify "origin/$branch" >/dev/null ||
-            git fetch --quiet --no-tags --depth=1 origin "+refs/heads/$branch:refs/remotes/origin/$branch" || true
-          arguments+=(--base "origin/$branch")
+          # By default, a checkout has only one commit. If the rest cannot be fetched, redisha says what it lacks.
+          whole=()
+          [ "$(git rev-parse --is-shallow-repository)" != true ] || whole=(--unshallow)
+          if [ "${#whole[@]}" != 0 ] || ! git rev-parse --quiet --verify "origin/$branch" >/dev/null; then
+            git fetch --quiet --no-tags "${whole[@]}" origin "+refs/heads/$branch:refs/remotes/origin/$branch" || true
+          fi
+          arguments+=(--base "${BEFORE:-origin/$branch}")
         fi
         while IFS= read -r file; do
           [ -z "$file" ] || arguments+=(-f "$file")
@@ -78,5 +83,5 @@ runs:
           { echo '```'; head -c 1000000 "$report" | sed 's/^ *```/    &/'; echo '```'; } >>"$GITHUB_STEP_SUMMARY"
           [ -z "$SARIF" ] || echo "sarif=$SARIF" >>"$GITHUB_OUTPUT"
         fi
-        [ "$branch" != none ] || echo 'Nothing was compared with a base, since this is no pull request or the input base is none.'
+        [ "$branch" != none ] || echo 'Nothing was compared with a base, since this is no pull request and no push to the default branch, or the input base is none.'
         exit "$status"

@@ -126,6 +126,20 @@ class ActionTest {
     }
 
     @Test
+    void a_push_to_the_default_branch_is_compared_with_the_commit_before_it() throws Exception {
+        String steps =
+                "commit() { git add . && git -c user.name=a -c user.email=a@b commit -qm a --allow-empty; }; git init -q -b main;"
+                        + " commit; git rev-parse HEAD; echo 'redis: {port: 6380}' >>values.yaml; commit; commit; mv .git ../origin;"
+                        + " git clone -q --depth 1 \"file://$PWD/../origin\" ../clone; mv ../clone/.git .";
+        String before = Checkout.run(workspace, Map.of(), new byte[0], List.of("sh", "-ec", steps))
+                .out()
+                .strip();
+
+        assertThat(run(Map.of("values", "values.yaml", "pushed over", before)).out())
+                .contains("ha/change-splits-members");
+    }
+
+    @Test
     void what_has_to_change_first_is_told_and_nothing_is_claimed() throws Exception {
         Outcome outcome = run(Map.of("paths", "nothing.yaml", "sarif", "out.sarif"));
 
@@ -152,6 +166,8 @@ class ActionTest {
         Outcome outcome = null;
         for (Map<String, Object> step : scripts()) {
             map(step.get("env")).forEach((name, value) -> variables.put(name, filled((String) value, with)));
+            variables.put("BEFORE", with.getOrDefault("pushed over", ""));
+            variables.put("GITHUB_REF_NAME", "main");
             Path script = Files.writeString(temporary.resolve("step.sh"), (String) step.get("run"));
             outcome = Checkout.run(
                     workspace,

@@ -38,6 +38,8 @@ class ReleaseCommandTest {
             Files.copy(Path.of(script), checkout.resolve(script));
         }
         write("pom.xml", "  <version>1.9.0-SNAPSHOT</version>\n    <version>3.5.0</version>\n");
+        write("dist/images.txt", "- image.tag redis:8.1\n- exporter.tag exporter:1\nvalkey image.tag valkey:9.0\n");
+        write("schemas/earlier-defaults.yaml", "\"1.8\": {}\n");
         write("plugin.yaml", "version: 1.9.0\n");
         write(PROJECT, "String VERSION = \"1.9.0\";\n");
         write("CHANGELOG.md", "# Changelog\n\n## 1.9.0\n\n* New.\n\n## 1.8.1\n\n* Fixed.\n");
@@ -81,6 +83,9 @@ class ReleaseCommandTest {
         assertThat(checkout.resolve(RELEASED + "versions.txt"))
                 .content()
                 .endsWith("1.9.0  " + shell("git rev-parse --short=8 'v1.9.0^{commit}'"));
+        assertThat(checkout.resolve("schemas/earlier-defaults.yaml"))
+                .hasContent(
+                        "\"1.8\": {}\n\"1.9\":\n  default:\n    image.tag: 8.1\n  profile valkey:\n    image.tag: 9.0\n");
         assertThat(checkout.resolve(RELEASED + "links.txt"))
                 .hasContent("docs/install.md  a text\ndocs/runbook.md#two-masters\n");
         assertThat(shell("git status --porcelain")).isEmpty();
