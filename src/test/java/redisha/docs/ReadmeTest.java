@@ -79,7 +79,7 @@ class ReadmeTest {
     @ParameterizedTest
     @ValueSource(strings = {"docs/install.md", "docs/security.md", "docs/operate.md"})
     void the_first_values_of_a_guide_work_as_they_are(String page) throws IOException {
-        assertThat(run(command("validate"), firstValues(page), 0)).contains("no findings");
+        assertThat(run(command("validate"), firstValues(page), 0)).contains(", 1 note (");
     }
 
     @Test
@@ -116,10 +116,10 @@ class ReadmeTest {
     @Test
     void the_job_for_gitlab_reports_a_mistake_in_the_file_that_it_keeps() throws IOException {
         JsonNode job = job("script:").path("redisha");
-        String command = job.at("/script/3")
+        String command = job.at("/script/4")
                 .asString()
                 .replace(".redisha/redisha validate .", "validate cache -n shop -f values.yaml")
-                .replace("\"origin/$base\"", "origin/main");
+                .replace("\"$base\"", "origin/main");
         Path report = folder.resolve(job.at("/artifacts/reports/junit").asString());
         String withReport = command.replace("junit=" + report.getFileName(), "junit=" + report);
 
@@ -137,7 +137,7 @@ class ReadmeTest {
         Map<String, Map<String, Object>> action = new Yaml().load(RepositoryTest.text(Path.of("action.yml")));
 
         assertThat(given.propertyNames()).isSubsetOf(action.get("inputs").keySet());
-        assertThat(job("script:").at("/redisha/script/3").asString())
+        assertThat(job("script:").at("/redisha/script/4").asString())
                 .contains(
                         "validate " + given.get("paths").asString() + " ",
                         "--fail-on " + given.get("fail-on").asString());
@@ -175,7 +175,8 @@ class ReadmeTest {
 
     private String run(String command, String values, int exitCode) throws IOException {
         Files.writeString(folder.resolve("values.yaml"), values);
-        return run(command, exitCode);
+        // This suite has no git, so the file is its own base. GitLabJobTest runs the step in a repository.
+        return run(command.replace("--base origin/main", "--from values.yaml"), exitCode);
     }
 
     /** Java cannot change its current folder, so the paths get that of the test, and the output loses it again. */
